@@ -2,14 +2,14 @@ import { CibError, ignoreCibError } from '../cib/result/error.js';
 import type { LiveClient } from '../lib/clients/cib/client.js';
 import { confirmTrial } from '../lib/clients/cib/trial.js';
 import { dismissNotices } from '../lib/editing/journal.js';
-import type { Choices } from './change/conflicts.js';
+import { ATTEMPT_ROUTE, remembered } from './attempts.js';
 import { type Approval, applyChange, commandsOf, type Planner, plan, stage } from './change/plan.js';
-import { type ChangeRequest, isChangeRequest, isName, isRevision } from './change/request.js';
+import { type ChangeRequest, type Choices, isChangeRequest, isRevision } from './change/request.js';
 import { discardShadow, UserShadow } from './change/shadow.js';
 import { EDITOR_ROUTES } from './editor/routes.js';
 import { streamEvents } from './events.js';
 import { agentNames, describeAgent } from './queries/agents.js';
-import { configured } from './queries/configured.js';
+import { configured, configuredProperties } from './queries/configured.js';
 import { type DraftSummary, draftSummary } from './queries/draft.js';
 import { healthOf } from './queries/health.js';
 import { historyOf } from './queries/history.js';
@@ -36,9 +36,15 @@ const changeRoute = (
 ): Route => ({
   method: 'POST',
   async run(context) {
-    const { request, digest, force } = (await jsonBodyOf(context.exchange)) as Readonly<Record<string, unknown>>;
+    const { request, digest, force, comment } = (await jsonBodyOf(context.exchange)) as Readonly<
+      Record<string, unknown>
+    >;
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
-    const approval = { digest: String(digest), force: force === true };
+    const approval = {
+      digest: String(digest),
+      force: force === true,
+      ...(typeof comment === 'string' && { comment: comment.trim() }),
+    };
     // The commands are recorded in the history.
     const command = commandsOf(request, context.as).join('; ');
     return respond(context, command, (client) => use(client, request, approval, context), { request });
@@ -88,6 +94,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   configured: queryRoute((client, query, { as }) => configured(client, query.get('id') ?? '', as), {
     printsData: true,
   }),
+  properties: queryRoute((client, _query, { as }) => configuredProperties(client, as), { printsData: true }),
   logs: queryRoute((client, query, { clock, as }) => logsOf(client, query.get('resource') ?? '', clock.now(), as)),
   history: queryRoute((client) => historyOf(client)),
   health: queryRoute((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),
@@ -126,11 +133,14 @@ export const ROUTES: Readonly<Record<string, Route>> = {
     run: (context) => rightsOf(context).then(json, (error: unknown) => failureOf(error)),
   },
   draft: queryRoute((client, _query, context) => summaryFor(client, context)),
-  stage: changeRoute(async (client, request, _, context) => {
-    if (!('lines' in request)) throw new CibError('EINVAL', 'Only commands can be added to a draft.');
-    await stage(client, request.lines, plannerOf(context));
-    return summaryFor(client, context);
-  }),
+  attempt: ATTEMPT_ROUTE,
+  stage: remembered(
+    changeRoute(async (client, request, _, context) => {
+      if (!('lines' in request)) throw new CibError('EINVAL', 'Only edits can be added to a draft.');
+      await stage(client, request, plannerOf(context));
+      return summaryFor(client, context);
+    }),
+  ),
   discard: {
     method: 'POST',
     run: (context) =>
@@ -139,12 +149,11 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   drop: {
     method: 'POST',
     async run(context) {
-      const { ids } = (await jsonBodyOf(context.exchange)) as { ids?: unknown };
-      if (!Array.isArray(ids) || ids.length === 0 || !ids.every(isName)) return failure(400, 'Invalid list of ids.');
+      const { step } = (await jsonBodyOf(context.exchange)) as { step?: unknown };
+      if (typeof step !== 'string') return failure(400, 'Invalid id of a change.');
       return respond(context, 'web page', async (client) => {
-        const shadow = await UserShadow.open(client, context.as);
-        const warnings = await shadow.drop(ids, new Date(context.clock.now()));
-        return { ...(await summaryFor(client, context)), warnings };
+        await (await UserShadow.open(client, context.as)).drop(step, plannerOf(context));
+        return summaryFor(client, context);
       });
     },
   },
@@ -166,7 +175,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
     if (progress.verdict) await client.call({ operation: 'query', section: 'resources' }).catch(ignoreCibError);
     return progress;
   }),
-  apply: changeRoute((client, request, approval, context) =>
-    applyChange(client, request, approval, plannerOf(context)),
+  apply: remembered(
+    changeRoute((client, request, approval, context) => applyChange(client, request, approval, plannerOf(context))),
   ),
 };

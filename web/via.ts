@@ -14,7 +14,7 @@ const CONNECT_TIMEOUT_MS = 10_000;
 /** The browser's cookies are never forwarded. */
 const FORWARDED_HEADERS = ['accept', 'accept-encoding', 'content-type', 'last-event-id'];
 /** Routes that need a longer timeout, because they wait for nodes, fence devices or resource stops. */
-const SLOW_PATH = /^\/page\/(?:apply|health|incidents|logs|plan|rehearse|stage|start|stop|text\w*)$/;
+const SLOW_PATH = /^\/page\/(?:apply|drop|health|incidents|logs|plan|rehearse|stage|start|stop|text\w*)$/;
 const SLOW_TIMEOUT_MS = 1000 * STOP_TIMEOUT_SECONDS;
 
 const pickHeaders = (headers: IncomingHttpHeaders, names: readonly string[]): IncomingHttpHeaders =>

@@ -54,6 +54,8 @@ export function matchEntries(before: Entries, after: Entries, relation: Relation
   if (relation === 'edited') pairBy(withId(kindOf));
   pairBy(entryIdentity);
   if (relation === 'independent') return pairing.matches;
+  // So is the only one of its name and role: pcs gives it another id along with another interval.
+  if (relation === 'edited' && !pairing.isDone) pairBy(soleKindOf([before, after]));
   const identified = [...pairing.matches];
   pairBy(withId(familyOf), (_, earlier) => (ruleOf(earlier).sameWithId ? 'likely' : 'possible'));
   pairBy(familyOf, () => 'possible');
@@ -62,6 +64,15 @@ export function matchEntries(before: Entries, after: Entries, relation: Relation
 }
 
 const kindOf: Read = (node, reader) => (node.kind === 'element' ? ruleOf(node).sameWithId?.(node, reader) : undefined);
+
+const soleKindOf =
+  (versions: readonly Entries[]): Read =>
+  (node, reader) => {
+    const kind = kindOf(node, reader);
+    const isSole = (entries: Entries): boolean =>
+      entries.nodes.filter((each) => kindOf(each, entries.reader) === kind).length === 1;
+    return kind !== undefined && versions.every(isSole) ? kind : undefined;
+  };
 
 /**
  * If monitors at 10s and 20s were rewritten as monitors at 5s and 10s, the new 10s monitor may correspond to either old

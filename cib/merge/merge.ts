@@ -11,6 +11,7 @@ import { MergedTree } from './draft.js';
 import { checkContainers, checkReferences } from './integrity.js';
 import { propagateRenames } from './mentions.js';
 import { decideOverlaps } from './overlaps.js';
+import { withOverriddenOperations } from './overrides.js';
 import type { Rename, Renames } from './recorded.js';
 import { upgradedRenames, withCommonSchema } from './schemas.js';
 
@@ -52,7 +53,7 @@ export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): M
   const given = eachVersion((version) => configurationOf(cibs[version]));
   const common = withCommonSchema(given);
   const recorded = common === given ? options.recorded : upgradedRenames(options.recorded ?? {}, common);
-  const alignment = new Alignment(common, recorded, purpose === 'rollback');
+  const alignment = new Alignment(withOverriddenOperations(common), recorded, purpose === 'rollback');
   const decisions = new Decisions(alignment, resolve, purpose);
   decideOverlaps(decisions, BOOKKEEPING);
   const undisputed = decisions.conflicts.length === 0 ? decisions.revision : -1;

@@ -21,3 +21,4 @@ export {
 export { redoChange } from './journal/redo.js';
 export { changeAsOf, isRevision, knownRevision } from './journal/revision.js';
 export { lastUndoable, undoable, undoChange, undoEdits } from './journal/undo.js';
+export { unheldVersionsAround } from './journal/unheld.js';

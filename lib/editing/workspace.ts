@@ -12,7 +12,7 @@ export { changeCib, deleteNode } from './workspace/change.js';
 export { Configuration, ConfigurationEditor } from './workspace/configuration.js';
 export { readCurrent } from './workspace/current.js';
 export { existingOf } from './workspace/drafts.js';
-export type { CommitEdits, Edits } from './workspace/merge.js';
+export { type CommitEdits, type Edits, mergeConfigurations, type Resolution, theirsFor } from './workspace/merge.js';
 export {
   type AttributedConflict,
   attributeConflicts,

@@ -58,8 +58,10 @@ export async function load(
       const entry = entries.at(file, line);
       if (entry) standIns.add(editor, { ...entry, kind, ids: [idOf(kind, element)] });
     };
+    const onDangling = (dangling: readonly CibError[]): void => dangling.forEach(refuse);
+    const options = { refuse, onOmitted, isExcerpt: covered.size > 0, ...(opened && { onDangling }) };
     try {
-      return reviseThrough(editor, renaming, drafts, part, { refuse, onOmitted, isExcerpt: covered.size > 0 }).changed;
+      return reviseThrough(editor, renaming, drafts, part, options).changed;
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       errors.push(...errorsIn(error));

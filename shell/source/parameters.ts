@@ -49,7 +49,7 @@ export async function parameterMistakes(
 }
 
 /** Those that are written in the statement, without the placeholders. */
-function ownValues(element: Element): Pick<Stated, 'name' | 'value'>[] {
+export function ownValues(element: Element): Pick<Stated, 'name' | 'value'>[] {
   const settings = settingsOf(element, 'instance_attributes');
   return settings
     .names()
@@ -71,13 +71,20 @@ function expectedInstead(value: string, { type, values }: Parameter): string | u
 const isDescribed = (value: string, { default: usual = '', short, long }: Parameter): boolean =>
   `${usual} ${short} ${long}`.toLowerCase().includes(value.toLowerCase());
 
-function wrongType({ entry, id, name, value, parameter }: Stated): Diagnostic[] {
+/** @returns the message, if the value does not have its parameter's type */
+export function typeMistake({ id, name, value, parameter }: Omit<Stated, 'entry'>): string | undefined {
   const expected = parameter && !isDescribed(value, parameter) && expectedInstead(value, parameter);
   // The agent or its shell may expand a variable.
-  if (!expected || value.includes('$')) return [];
+  return !expected || value.includes('$') ? undefined : `${id}: parameter ${name} must be ${expected}`;
+}
+
+function wrongType(stated: Stated): Diagnostic[] {
+  const { entry, name, value, parameter } = stated;
+  const message = typeMistake(stated);
+  if (message === undefined) return [];
   // Most agents take any other word for false, or for their default.
-  const severity = parameter.type === 'integer' ? 'warning' : 'note';
-  const problem = { code: 'value-invalid', severity, message: `${id}: parameter ${name} must be ${expected}` } as const;
+  const severity = parameter?.type === 'integer' ? 'warning' : 'note';
+  const problem = { code: 'value-invalid', severity, message } as const;
   return [diagnosticAt(entry, culpritSpan(entry, { word: value, after: [name] }), problem)];
 }
 

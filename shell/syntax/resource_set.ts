@@ -10,7 +10,7 @@ import { canonical, roleName } from './vocabulary.js';
 export type Qualifier = 'action' | 'role';
 
 /** A marker that forces a set: without it, two resources would be parsed as a plain constraint. */
-const SET_MARKER = '_rsc_set_';
+export const SET_MARKER = '_rsc_set_';
 const CLOSING: Record<string, string> = { '(': ')', '[': ']' };
 
 /** Prints a constraint's sets: `( a b )` means sequential=false, and `[ a b ]` also means require-all=false. */

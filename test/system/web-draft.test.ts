@@ -1,10 +1,10 @@
 /** Drafts, forms and rights in the browser. SCREENSHOTS=DIRECTORY keeps pictures. */
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { chromium, type Locator, type Page } from 'playwright-core';
+import { chromium, type Page } from 'playwright-core';
 import t from 'tap';
 import { requestListener } from '../../daemon/pcsd/server.js';
 import { openLive } from '../../lib/clients/cib/live.js';
@@ -12,9 +12,9 @@ import { connectFencer } from '../../lib/clients/fencer/live.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { siteOf } from '../../web/site.js';
 import { startLab } from '../harness/lab-shell.js';
+import { button, CHROMIUM, controlsOf } from '../harness/page.js';
 import { FakeHost } from '../harness/pcsd-host.js';
 
-const CHROMIUM = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(existsSync);
 const DESKTOP = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
 const MARKUP = '<img src=x onerror=alert(1)>';
@@ -45,49 +45,6 @@ async function keepPictures(page: Page, name: string): Promise<void> {
     await page.emulateMedia({ colorScheme });
     await page.screenshot({ path: join(directory, `draft-${name}-${look}.png`), animations: 'disabled' });
   }
-}
-
-const button = (within: Page | Locator, name: string | RegExp): Locator =>
-  within.getByRole('button', { name, exact: true });
-
-function controlsOf(page: Page) {
-  const dialog = page.getByRole('dialog');
-  const panel = page.getByRole('complementary');
-  const row = (id: string): Locator => page.locator(`tr:has(.name:text-is("${id}"))`);
-  const press = async (name: string): Promise<void> => {
-    await button(dialog, name).click();
-    await dialog.waitFor({ state: 'hidden' });
-  };
-  const preview = async (line: string): Promise<void> => {
-    await page.locator('.command-bar input').fill(line);
-    await page.keyboard.press('Enter');
-    await dialog.locator('.command').first().waitFor();
-  };
-  const go = (hash: string) => page.evaluate(`location.hash = '${hash}'`);
-  const open = async (id: string): Promise<void> => {
-    await go(`#/resource/${id}`);
-    await panel.getByRole('heading', { level: 2, name: id }).waitFor();
-  };
-  return {
-    page,
-    dialog,
-    panel,
-    row,
-    press,
-    preview,
-    go,
-    open,
-    bar: page.getByRole('region', { name: 'Draft' }),
-    field: (name: string) => panel.locator(`input[name="parameter.${name}"]:visible`).first(),
-    stage: (line: string) => preview(line).then(() => press('Add to draft')),
-    async settings(id: string) {
-      await open(id);
-      await panel.getByRole('tab', { name: 'Settings' }).click();
-      await panel.getByRole('region', { name: `Parameters of ${id}` }).waitFor();
-    },
-    /** The answer of a route, as text. */
-    answer: (path: string) => page.evaluate<string>(`fetch('/page/${path}').then((reply) => reply.text())`),
-  };
 }
 
 /** Serves the page for any user, whose name is the login key. */
@@ -226,7 +183,11 @@ t.test('drafts and rights', { skip: !CHROMIUM && 'chromium is not installed' }, 
     await button(conflicts.filter({ hasText: 'mail' }), 'Keep mine').click();
     await conflicts.filter({ hasText: 'mail' }).waitFor({ state: 'detached' });
     await button(conflicts, "Take the cluster's").click();
-    await button(bar, 'Drop the change of site').click();
+    const ofSite = button(bar, 'Drop the change of site');
+    for (const at of [2, 1, 0]) {
+      await ofSite.nth(at).click();
+      await ofSite.nth(at).waitFor({ state: 'detached' });
+    }
     await button(bar, 'Review and commit').click();
     await press('Commit');
     await bar.waitFor({ state: 'detached' });

@@ -1,12 +1,11 @@
 /** The Configuration view in a browser. SCREENSHOTS=DIRECTORY keeps pictures of it. */
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, type Page } from 'playwright-core';
 import t from 'tap';
 import { CHECKOUT } from '../harness/examples.js';
 import { startLab } from '../harness/lab-shell.js';
+import { CHROMIUM } from '../harness/page.js';
 
-const CHROMIUM = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(existsSync);
 const TIMEOUT_MS = 60_000;
 const MARKUP = '<img src=x onerror=alert(1)>';
 
@@ -132,10 +131,11 @@ t.test('the editor', { skip: !CHROMIUM && 'chromium is not installed' }, async (
   await t.test("a save's remarks stay when its object is gone", async (t) => {
     await crm('primitive spare ocf:metronome:Dummy');
     await open('spare', 'spare');
-    await overwrite('spare', 'figures');
+    await content.press('Control+a');
+    await page.keyboard.insertText('location figures-home figures 5: node1\n# why');
     await press('Save to draft');
     await page.getByRole('heading', { name: 'Configuration', exact: true }).waitFor();
-    const remark = page.getByRole('status').filter({ hasText: 'figures existed outside the text' });
+    const remark = page.getByRole('status').filter({ hasText: 'the comment at the end' });
     t.equal(await remark.count(), 1);
     await press('Discard');
     await press('Discard all its changes');

@@ -3,21 +3,18 @@ import { parseXml } from '../../cib/xml/parse.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configured } from '../../web/queries/configured.js';
 
-t.test("the form of a resource with a template uses the template's agent", async (t) => {
-  const output = parseXml(
-    '<resources><template id="t" class="ocf" provider="p" type="A"/><primitive id="r" template="t"/></resources>',
-  );
-  t.equal((await configured({ call: async () => ({ output }) } as unknown as CibClient, 'r')).agent, 'ocf:p:A');
-});
+const formOf = (resources: string) => {
+  const output = parseXml(`<cib><configuration><resources>${resources}</resources></configuration></cib>`);
+  return configured({ call: async () => ({ output }) } as unknown as CibClient, 'r');
+};
 
-t.test("a template's operation is not overridable if that would cancel another one", async (t) => {
-  const output = parseXml(`<resources><template id="t" class="ocf" provider="p" type="A"><operations>
+t.test("the form of a resource with a template has the template's agent and operations", async (t) => {
+  const { agent, operations } = await formOf(`<template id="t" class="ocf" provider="p" type="A"><operations>
     <op id="often" name="monitor" interval="10s"/><op id="deep" name="monitor" interval="60s" role="Started"/>
-    <op id="promoted" name="monitor" interval="5s" role="Promoted"/><op id="start" name="start" interval="0"/>
-    </operations></template><primitive id="r" template="t"/></resources>`);
-  const { operations } = await configured({ call: async () => ({ output }) } as unknown as CibClient, 'r');
+    <op id="start" name="start" interval="0"/></operations></template><primitive id="r" template="t"/>`);
+  t.equal(agent, 'ocf:p:A');
   t.same(
-    operations.flatMap(({ id, isOverridable }) => (isOverridable ? id : [])),
-    ['promoted', 'start'],
+    operations.map(({ scope, owner }) => `${owner}.${scope}`),
+    ['t.monitor.10s', 't.monitor.60s', 't.start'],
   );
 });

@@ -21,6 +21,7 @@ import type { OptionName } from '../../tools/pcs/cli/options.js';
 import { parseLine } from '../../tools/pcs/cli/parse.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
 import { routeOf, runLine } from '../../tools/pcs/run.js';
+import { refuseRepeatedLevels } from './levels.js';
 
 /** The top-level commands that use the CIB rather than hosts or files. */
 const ALLOWED_NOUNS = new Set([
@@ -87,6 +88,17 @@ export const isAllowed = (line: string): Promise<boolean> =>
     () => false,
   );
 
+/** pcs advises `--force`. */
+export class NeedsForce extends CibError {
+  constructor(
+    message: string,
+    /** The request's lines with that option. */
+    readonly lines: readonly string[],
+  ) {
+    super('EINVAL', message);
+  }
+}
+
 /**
  * A CIB after pcs has run these lines on it, and their output and warnings.
  * @throws CibError if one fails
@@ -100,17 +112,21 @@ export async function editedBy(
   if (lines.length === 0) return { cib: base, remarks };
   const secret = configuredSecrets();
   const cib = await editedView(base, async (file) => {
-    for (const line of lines) {
+    for (const [at, line] of lines.entries()) {
       const words = wordsOf(line);
       await assertAllowed(words).catch((error: unknown) => {
         throw error instanceof CommandLineError ? new CibError('EINVAL', error.message) : error;
       });
-      const printed = await run(['-f', file, ...words], now);
+      const printed = await run(['-f', file, ...words], now).catch((error: unknown) => {
+        const mayForce = error instanceof CibError && error.message.includes('--force') && !words.includes('--force');
+        throw mayForce ? new NeedsForce(error.message, lines.with(at, `${line} --force`)) : error;
+      });
       const output = printed.output.split('\n').filter(Boolean);
       remarks.push(...printed.remarks, ...output.map((each) => maskedLine(each, secret)));
     }
   });
-  // Forms send secrets back masked, possibly inside a longer value, so restore the originals.
+  refuseRepeatedLevels(base, cib);
+  // A line may quote a masked secret, possibly inside a longer value, so restore the originals.
   if (lines.some((line) => MASK.test(line))) restoreSecrets(new Configuration(base), cib.child('configuration') ?? cib);
   return { cib, remarks };
 }

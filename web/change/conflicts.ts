@@ -1,29 +1,24 @@
-/** A draft's conflicts, as far as its user may see them. */
+/** The conflicts of a user's edits, as far as the user may see them. */
 import type { Conflict, Side } from '../../cib/merge/conflict.js';
 import type { Merged } from '../../cib/merge/merge.js';
 import type { Element } from '../../cib/xml/element.js';
-import { liveSource } from '../../lib/clients/cib/client.js';
+import { type CibClient, liveSource } from '../../lib/clients/cib/client.js';
 import { isSubjectToAcls } from '../../lib/clients/cib/guard.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
+import { withStatus } from '../../lib/editing/impact.js';
 import { enclosingObject } from '../../lib/editing/objects.js';
 import type { Branch } from '../../lib/editing/shadow.js';
-import { attributeConflicts, authorText, conflictText } from '../../lib/editing/workspace.js';
+import {
+  attributeConflicts,
+  authorText,
+  Conflicting,
+  conflictText,
+  type Edits,
+  theirsFor,
+} from '../../lib/editing/workspace.js';
+import { carried, type Snapshot } from './carry.js';
+import type { Choices, DraftConflict } from './request.js';
 import { digestOf } from './review.js';
-
-export interface DraftConflict {
-  /** It changes with the cluster's configuration, so a choice does not cover a later change. */
-  readonly key: string;
-  readonly text: string;
-  /** Of the cluster's change, if the user may read the history. */
-  readonly author?: string;
-  /** The id of the object, or a node's name. */
-  readonly id?: string | undefined;
-  /** The possible choices. The page shows the first until the user has chosen. */
-  readonly sides: readonly Side[];
-}
-
-/** The side to keep, by a conflict's key. */
-export type Choices = Readonly<Record<string, unknown>>;
 
 /**
  * The copy can hold more than the user may read, as after root has rebased it. The merge takes all that for deleted,
@@ -39,33 +34,86 @@ export async function isRestricted({ client }: Branch): Promise<boolean> {
   return live !== undefined && isSubjectToAcls(live);
 }
 
+/** Resolves the conflicts of a merge by the user's choices, and collects those that have none. */
+class Questions {
+  private readonly open = new Map<string, Conflict>();
+
+  constructor(
+    private readonly current: Element,
+    private readonly choices: Choices,
+    private readonly mayHide = false,
+  ) {}
+
+  readonly resolve = (conflict: Conflict): Side | undefined => {
+    const { key, sides } = this.shown(conflict);
+    const choice = sides.find((side) => side === this.choices[key]);
+    if (!choice) this.open.set(key, conflict);
+    return choice ?? sides[0];
+  };
+
+  /** @param base the cluster's configuration when the edits were made */
+  async unanswered(client: CibClient, base: Element): Promise<DraftConflict[]> {
+    const attributed = this.open.size > 0 ? await attributeConflicts(client, base, [...this.open.values()]) : [];
+    return attributed.map(({ conflict, author }) => ({
+      ...this.shown(conflict),
+      ...(author && { author: `${authorText(author)}, revision ${author.revision}` }),
+    }));
+  }
+
+  private shown(conflict: Conflict): DraftConflict {
+    // A text that hides a value does not tell when that changes, so its key changes with any commit.
+    const epoch = this.current.get('epoch');
+    if (this.mayHide && !isReadable(conflict)) return { key: digestOf([epoch]), text: UNREADABLE, sides: ['theirs'] };
+    const text = conflictText(conflict, configuredSecrets());
+    const key = digestOf([conflict.path, text, text !== conflictText(conflict) && epoch]);
+    const object = enclosingObject(conflict.element);
+    return { key, text, id: object?.element.get('uname') ?? object?.id, sides: ['mine', 'theirs'] };
+  }
+}
+
 /** Merges a draft with the CIB as its user reads it. The conflicts are those that have no choice yet. */
 export async function mergeDraft(
   branch: Branch,
   current: Element,
   choices: Choices,
 ): Promise<{ merged: Merged; conflicts: DraftConflict[] }> {
-  const mayHide = await isRestricted(branch);
-  const secret = configuredSecrets();
-  const shown = (conflict: Conflict): DraftConflict => {
-    const keyOf = (...parts: string[]): string => digestOf([current.get('epoch'), ...parts]);
-    if (mayHide && !isReadable(conflict)) return { key: keyOf(), text: UNREADABLE, sides: ['theirs'] };
-    const text = conflictText(conflict, secret);
-    const object = enclosingObject(conflict.element);
-    const id = object?.element.get('uname') ?? object?.id;
-    return { key: keyOf(conflict.path, text), text, id, sides: ['mine', 'theirs'] };
-  };
-  const open = new Map<string, Conflict>();
-  const merged = await branch.reconciler({}).mergeBy(current, (conflict) => {
-    const { key, sides } = shown(conflict);
-    const choice = sides.find((side) => side === choices[key]);
-    if (!choice) open.set(key, conflict);
-    return choice ?? sides[0];
-  });
-  const attributed = open.size > 0 ? await attributeConflicts(branch.client, branch.base.cib, [...open.values()]) : [];
-  const conflicts = attributed.map(({ conflict, author }) => ({
-    ...shown(conflict),
-    ...(author && { author: `${authorText(author)}, revision ${author.revision}` }),
-  }));
-  return { merged, conflicts };
+  const questions = new Questions(current, choices, await isRestricted(branch));
+  const merged = await branch.reconciler({}).mergeBy(current, questions.resolve);
+  return { merged, conflicts: await questions.unanswered(branch.client, branch.base.cib) };
+}
+
+export const conflictLine = ({ text, author }: DraftConflict): string =>
+  author === undefined ? text : `${text} (${author})`;
+
+/** An edit changes values that have also changed since they were shown. */
+export class NeedsChoices extends Conflicting {
+  constructor(readonly conflicts: readonly DraftConflict[]) {
+    super('Your change conflicts with one that was made meanwhile.', conflicts.map(conflictLine));
+  }
+}
+
+/**
+ * Continues a draft with the edits of a text, form or preview that has shown an earlier version of it.
+ * @param edited `shown` after each of the edits
+ * @param draft without staged edits, the cluster's configuration
+ * @returns the draft after each of them
+ * @throws NeedsChoices
+ */
+export async function continued(
+  client: CibClient,
+  shown: Edits,
+  edited: readonly Snapshot[],
+  draft: Edits,
+  choices: Choices = {},
+): Promise<Snapshot[]> {
+  const { renames } = await theirsFor(client, { base: shown.base, cib: shown.base }, draft.base);
+  const questions = new Questions(draft.base, choices);
+  const snapshots: Snapshot[] = [];
+  for (const after of edited) {
+    const next = await carried([shown, after], draft, questions.resolve, renames);
+    snapshots.push({ ...next, cib: withStatus(next.cib, draft.base.child('status')) });
+  }
+  const conflicts = await questions.unanswered(client, shown.base);
+  if (conflicts.length > 0) throw new NeedsChoices(conflicts);
+  return snapshots;
 }

@@ -175,7 +175,7 @@ export function pcsWordsOf({ name, subject, node }: OperationRequest): string[] 
 
 /** A typed line that is one of the operations becomes that operation. */
 export function withOperations(request: ChangeRequest): ChangeRequest {
-  if (!('lines' in request) || request.lines.length !== 1) return request;
+  if (!('lines' in request) || request.lines.length !== 1 || request.values) return request;
   const [noun, verb, ...rest] = wordsOf(request.lines[0] ?? '');
   if (!rest.every(isName)) return request;
   const operation = (name: OperationName, subject = ALL, node?: string): ChangeRequest => ({

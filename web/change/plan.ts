@@ -1,8 +1,11 @@
 /** Previews a change under a user's ACLs, and applies it if its plan is still the previewed one. */
 
+import { maskedValue } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
-import { impactWarnings, sectionsOf } from '../../lib/editing/impact.js';
+import { configuredSecrets } from '../../lib/command/crm-conf.js';
+import { impactWarnings, sectionsOf, withStatus } from '../../lib/editing/impact.js';
 import { readJournal, revisionOf, undoEdits } from '../../lib/editing/journal.js';
 import { PlanRefused } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
@@ -10,14 +13,28 @@ import { shellLine } from '../../lib/os/processes/shell-line.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import { scanWords } from '../../shell/grammar/words.js';
 import { readCib } from '../access.js';
-import { editedBy } from './commands.js';
+import type { Snapshot } from './carry.js';
+import { editedBy, NeedsForce } from './commands.js';
+import { continued, NeedsChoices } from './conflicts.js';
 import { refuseAclChanges } from './grant.js';
 import { blockedMoves, NeedsConstraint } from './moves.js';
 import { commitOperation, pcsWordsOf, planOfOperation, withOperations } from './operations.js';
 import type { PreviewedEdits, Previews } from './previews.js';
-import type { Applied, ChangeRequest, OperationRequest, PlanView } from './request.js';
+import {
+  type Applied,
+  type ChangeRequest,
+  type Edit,
+  type EditRequest,
+  isEmptyEdit,
+  type OperationRequest,
+  type PlanView,
+  pathOfValue,
+  type ValueEdit,
+} from './request.js';
 import { commitApproved, digestOf, PlanChanged, type Requester, review } from './review.js';
-import { shadowNameOf, UserShadow } from './shadow.js';
+import { shadowNameOf, UserShadow, whileCommitting } from './shadow.js';
+import { mistypedValues } from './types.js';
+import { shownVersions } from './versions.js';
 
 export interface Planner extends Requester {
   readonly previews: Previews;
@@ -33,6 +50,8 @@ export interface Approval {
   readonly digest: string;
   /** Apply despite verification errors. */
   readonly force?: boolean;
+  /** For the history. */
+  readonly comment?: string | undefined;
 }
 
 const EMPTY_PLAN = { remarks: [], changes: [], sections: [], effects: [], interrupts: false, digest: '' };
@@ -41,8 +60,15 @@ const EMPTY_PLAN = { remarks: [], changes: [], sections: [], effects: [], interr
 export function commandsOf(request: ChangeRequest, user?: string): string[] {
   if (request.kind === 'undo') return [`crm cib undo ${request.revision}`];
   if (request.kind === 'operation') return [shellLine(['pcs', ...pcsWordsOf(request)])];
-  if (request.lines.length === 0) return [shellLine(['crm', 'cib', 'commit', shadowNameOf(user)])];
-  return request.lines.map(shownCommand);
+  if (isEmptyEdit(request)) return [shellLine(['crm', 'cib', 'commit', shadowNameOf(user)])];
+  return [...request.lines.map(shownCommand), ...(request.values ?? []).map(setCommand)];
+}
+
+function setCommand(edit: ValueEdit): string {
+  const { name, value } = edit;
+  const path = pathOfValue(edit);
+  const words = value === undefined ? ['unset', path] : ['set', path, maskedValue(name, value, configuredSecrets())];
+  return shellLine(['crm', 'configure', ...words]);
 }
 
 /** Quotes what only a shell would interpret. A line with an open quote is refused, and shown as it was typed. */
@@ -66,21 +92,24 @@ export async function plan(client: LiveClient, given: ChangeRequest, planner: Pl
     return {
       ...EMPTY_PLAN,
       commands: commandsOf(given, planner.user),
-      problem: textOf(error),
+      problem: error instanceof NeedsChoices ? error.message : textOf(error),
+      ...(error instanceof NeedsChoices && { conflicts: error.conflicts }),
+      ...(error instanceof NeedsForce && { alternative: { label: 'Preview with --force', lines: error.lines } }),
       ...(alternative && { alternative }),
     };
   }
 }
 
 /**
- * Adds commands to the user's draft, which they start if there is none.
+ * Adds an edit to the user's draft, which it starts if there is none.
  * @throws CibError with the draft unchanged
  */
-export async function stage(client: LiveClient, lines: readonly string[], planner: Planner): Promise<void> {
+export async function stage(client: LiveClient, edit: Edit, planner: Planner): Promise<void> {
   const shadow = await UserShadow.open(client, planner.user);
-  const { edits } = await draftOn(client, await shadow.rebased(), { kind: 'draft', lines }, planner);
-  if (!planner.mayGrant) refuseAclChanges(edits);
-  await shadow.write(edits, new Date(planner.now()));
+  const draft = await shadow.rebased();
+  const { snapshots } = await runEdit(client, draft, { ...edit, kind: 'draft' }, planner);
+  if (!planner.mayGrant) refuseAclChanges({ ...draft, ...snapshots.at(-1) });
+  await shadow.add(draft, snapshots, new Date(planner.now()));
 }
 
 /**
@@ -90,12 +119,23 @@ export async function stage(client: LiveClient, lines: readonly string[], planne
 export async function applyChange(
   client: LiveClient,
   given: ChangeRequest,
-  { digest, force }: Approval,
+  approval: Approval,
   planner: Planner,
 ): Promise<Applied> {
-  const { previews, follow = (change): Promise<Written & { id?: string }> => change() } = planner;
+  const { follow = (change): Promise<Written & { id?: string }> => change() } = planner;
   const request = withOperations(given);
-  if (request.kind === 'operation') return applyOperation(client, request, digest, { ...planner, follow });
+  if (request.kind === 'operation') return applyOperation(client, request, approval.digest, { ...planner, follow });
+  const apply = (): Promise<Applied> => applyEdits(client, request, approval, { ...planner, follow });
+  return request.kind === 'draft' ? whileCommitting(planner.user, apply) : apply();
+}
+
+async function applyEdits(
+  client: LiveClient,
+  request: Exclude<ChangeRequest, OperationRequest>,
+  { digest, force, comment }: Approval,
+  planner: Planner & Required<Pick<Planner, 'follow'>>,
+): Promise<Applied> {
+  const { previews, follow } = planner;
   const previewed = previews.take(digest);
   // The shell may have edited a draft since its preview.
   const shadow = request.kind === 'draft' ? await UserShadow.open(client, planner.user) : undefined;
@@ -113,7 +153,7 @@ export async function applyChange(
     throw new CibError('EINVAL', 'Verification failed; nothing was changed', {}, findings);
   }
   try {
-    const { version, id } = await follow(() => commitApproved(client, draft.edits, reviewed, planner));
+    const { version, id } = await follow(() => commitApproved(client, draft.edits, reviewed, planner, comment));
     await shadow?.close();
     return { revision: version ? revisionOf(version) : '', ...(id && { outcome: id }) };
   } catch (error) {
@@ -167,8 +207,6 @@ async function planOperation(client: LiveClient, request: OperationRequest, requ
   };
 }
 
-type LinesRequest = Extract<ChangeRequest, { lines: unknown }>;
-
 async function draftOf(
   client: LiveClient,
   request: Exclude<ChangeRequest, OperationRequest>,
@@ -181,28 +219,52 @@ async function draftOf(
       remarks: [],
       edits: undoEdits(await readJournal(client), request.revision),
     };
-  if (request.kind === 'draft')
-    return draftOn(
-      client,
-      await (shadow ?? (await UserShadow.open(client, requester.user))).rebased(),
-      request,
-      requester,
-    );
-  const base = await readCib(client);
-  return draftOn(client, { base, cib: base }, request, requester);
+  const { user, now } = requester;
+  const earlier =
+    request.kind === 'draft'
+      ? await (shadow ?? (await UserShadow.open(client, user))).rebased()
+      : unedited(await readCib(client));
+  const { snapshots, remarks } = await runEdit(client, earlier, request, requester);
+  const { cib, renames } = snapshots.at(-1) ?? earlier;
+  const edits = { ...earlier, cib, renames };
+  return {
+    commands: commandsOf(request, user),
+    remarks,
+    objections: [...(await blockedMoves(client, edits, now())), ...(await mistypedValues(edits))],
+    edits,
+    ...(!isEmptyEdit(request) && { version: request.version ?? shownVersions.keep(user, earlier) }),
+  };
 }
 
-/** Continues edits with a request's commands. */
-async function draftOn(
+const unedited = (base: Element): Edits => ({ base, cib: base });
+
+/**
+ * Makes a request's edit on the version that the user has seen, and merges it into the present edits.
+ * @returns those after each change: the lines are one, and so is each value
+ * @throws NeedsChoices
+ */
+async function runEdit(
   client: LiveClient,
-  earlier: Edits,
-  request: LinesRequest,
-  { user, now }: Requester,
-): Promise<PreviewedEdits> {
-  const { cib, remarks } = await editedBy(request.lines, earlier.cib, now);
-  const edits = { ...earlier, cib };
-  return { commands: commandsOf(request, user), remarks, objections: await blockedMoves(client, edits, now()), edits };
+  present: Edits,
+  { kind, lines, values = [], version, choices }: EditRequest,
+  requester: Requester,
+): Promise<{ snapshots: Snapshot[]; remarks: string[] }> {
+  const found = version === undefined ? present : await shownVersions.find(client, requester.user, version);
+  const shown = kind === 'draft' ? found : unedited(found.base);
+  const start = found === present ? shown.cib : withStatus(shown.cib, present.base.child('status'));
+  let { cib, remarks } = await editedBy(lines, start, requester.now);
+  const edited: Snapshot[] = lines.length > 0 ? [{ cib, renames: shown.renames }] : [];
+  for (const value of values) {
+    cib = await (await import('./values.js')).withValue(cib, value, requester, remarks);
+    edited.push({ cib, renames: shown.renames, value });
+  }
+  return { snapshots: await continued(client, shown, edited, present, choices), remarks };
 }
+
+/** The shell's advice to use force, which the page does not have for these refusals. */
+const FORCE_ADVICE = / \(force overrides this\)|; [^;]*run crm with --force/;
+
+export const messageOf = ({ message }: CibError): string => message.replace(FORCE_ADVICE, '');
 
 /** The message, followed by one line for each detail. */
-export const textOf = ({ message, details }: CibError): string => [message, ...details].join('\n');
+export const textOf = (error: CibError): string => [messageOf(error), ...error.details].join('\n');

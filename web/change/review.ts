@@ -8,10 +8,11 @@ import { localDaemons } from '../../lib/command/daemons.js';
 import { commandChecks, defaultChecks, type Verification } from '../../lib/editing/checks.js';
 import { type Impact, impactWarnings, sectionsOf } from '../../lib/editing/impact.js';
 import { errorOf, PlanRefused, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
-import type { Edits } from '../../lib/editing/workspace.js';
+import { type ConflictPolicy, type Edits, withAuthor } from '../../lib/editing/workspace.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import type { Waiter } from '../../lib/waiting/waiting.js';
 import { changesIn, type PlannedChange, planText } from '../../shell/plan/plan.js';
+import { SET_MARKER } from '../../shell/syntax/resource_set.js';
 import type { PreviewedEdits } from './previews.js';
 import type { PlanView } from './request.js';
 
@@ -39,6 +40,10 @@ export class PlanChanged extends CibError {
 
 export const digestOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('hex');
 
+/** The configurations before and after edits, for a digest. */
+export const contentsOf = ({ base, cib }: Edits): string[] =>
+  [...new Set([base, cib])].flatMap((each) => each.elements('configuration').map((part) => serialize(part)));
+
 export const waiterOf = ({ now, waiter }: Requester): Waiter =>
   waiter ?? { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) };
 
@@ -57,14 +62,25 @@ export const operationSettings = (requester: Requester): TransactionSettings => 
   checks: commandChecks(defaultChecks(process.env), undefined),
 });
 
-export const diffLinesOf = (changes: readonly PlannedChange[]): string[] => planText(changes).split('\n').slice(0, -1);
+/** A diff is not parsed again, so it needs no marker that tells a short resource set from a plain constraint. */
+export const diffLinesOf = (changes: readonly PlannedChange[]): string[] =>
+  planText(changes).replaceAll(` ${SET_MARKER} `, ' ').split('\n').slice(0, -1);
+
+/** The sides of a merge mean nothing to a user who undoes a change. */
+const UNDO_CONFLICTS: ConflictPolicy = {
+  problem: 'Cannot undo this change, because a later one has changed the same. Undo that one first.',
+  describe: async ({ conflict, author }) => [withAuthor(conflict.subject || conflict.path, author)],
+};
 
 const NO_IMPACT: Impact = { effects: [], interrupts: false };
 
 /** @throws CibError on a conflict, an invalid result, or if the daemon would refuse the change to this user */
 export async function review(client: CibClient, draft: PreviewedEdits, requester: Requester): Promise<Reviewed> {
   const { commands, edits, objections = [] } = draft;
-  const planned = await new Transaction(client, edits, settingsFor(requester)).plan();
+  const planned = await new Transaction(client, edits, {
+    ...settingsFor(requester),
+    ...(edits.purpose === 'undo' && UNDO_CONFLICTS),
+  }).plan();
   const { diff, verdict, warnings, impact = NO_IMPACT, id, refusal } = planned;
   const violations = verdict.violations.map(({ text }) => text);
   if (violations.length > 0) throw new CibError('schema_validation', undefined, {}, violations);
@@ -73,7 +89,6 @@ export async function review(client: CibClient, draft: PreviewedEdits, requester
     verdict.findings
       .filter(({ level, serious = false }) => (serious || level === 'error') === isError)
       .map(({ text }) => text);
-  const contents = [edits.base, edits.cib].map((cib) => cib.elements('configuration').map((each) => serialize(each)));
   const plan: PlanView = {
     commands,
     // pcs has printed some of the findings already.
@@ -85,7 +100,8 @@ export async function review(client: CibClient, draft: PreviewedEdits, requester
     ...impact,
     sections: sectionsOf(impact),
     plan_id: id,
-    digest: digestOf([commands, contents, verdict, objections, id]),
+    version: draft.version,
+    digest: digestOf([commands, [...new Set(contentsOf(edits))], verdict, objections, id]),
   };
   return { plan, verdict };
 }
@@ -96,10 +112,11 @@ export async function commitApproved(
   edits: Edits,
   approved: Reviewed,
   requester: Requester,
+  comment?: string,
 ): Promise<Written> {
   let written: Written = {};
-  const note = edits.shadow === undefined ? {} : { note: { shadow: edits.shadow } };
-  const settings = { ...settingsFor(requester), ...note, ifPlan: approved.plan.plan_id };
+  const note = { ...(edits.shadow !== undefined && { shadow: edits.shadow }), ...(comment && { comment }) };
+  const settings = { ...settingsFor(requester), note, ifPlan: approved.plan.plan_id };
   const { version } = await new Transaction(client, edits, settings)
     .commit({
       verified(verdict) {

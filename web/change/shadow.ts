@@ -1,6 +1,6 @@
 /** A user's draft: an ordinary shadow copy, which the shell on this node can continue. */
 import { existsSync } from 'node:fs';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { serializePretty } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { validateMerge } from '../../lib/editing/checks.js';
@@ -8,12 +8,36 @@ import { withStatus } from '../../lib/editing/impact.js';
 import { Branch, createShadow, type Shadow, ShadowStore } from '../../lib/editing/shadow.js';
 import { Conflicting, type Edits } from '../../lib/editing/workspace.js';
 import { readCib } from '../access.js';
-import { type Choices, type DraftConflict, isRestricted, mergeDraft } from './conflicts.js';
-import { withoutEditsOf } from './drop.js';
+import type { Snapshot } from './carry.js';
+import { conflictLine, isRestricted, mergeDraft } from './conflicts.js';
+import type { Choices, DraftConflict } from './request.js';
+import { digestOf, type Requester } from './review.js';
+import { parseRecord, recordOf, type Step, stepsFrom, stepsOf, withoutStep } from './steps.js';
 
 /** @param user undefined for this process's own rights */
 export const shadowNameOf = (user: string | undefined): string =>
   user === undefined ? 'web-ui' : `web-ui-${encodeURIComponent(user)}`;
+
+/** The files of the drafts that this server is committing. */
+const committing = new Set<string>();
+
+function refuseWhileCommitting({ file }: ShadowStore): void {
+  if (committing.has(file)) throw new CibError('EBUSY', 'The draft is being committed. Wait until that has ended.');
+}
+
+export const isCommitting = (user: string | undefined): boolean => committing.has(storeOf(user).file);
+
+/** Until the commit has ended, the page can neither change nor discard the draft. */
+export async function whileCommitting<T>(user: string | undefined, commit: () => Promise<T>): Promise<T> {
+  const store = storeOf(user);
+  refuseWhileCommitting(store);
+  committing.add(store.file);
+  try {
+    return await commit();
+  } finally {
+    committing.delete(store.file);
+  }
+}
 
 export class UserShadow {
   private constructor(
@@ -58,8 +82,7 @@ export class UserShadow {
 
   errorFor(conflicts: readonly DraftConflict[]): Conflicting {
     const advice = `Choose a side in the draft's bar, or run as root on this node: crm cib rebase ${this.store.name}`;
-    const texts = conflicts.map(({ text, author }) => (author === undefined ? text : `${text} (${author})`));
-    return new Conflicting('The draft conflicts with the cluster.', [...texts, advice]);
+    return new Conflicting('The draft conflicts with the cluster.', [...conflicts.map(conflictLine), advice]);
   }
 
   /**
@@ -70,30 +93,47 @@ export class UserShadow {
     const { edits, conflicts } = await this.merged(choices);
     if (!this.staged || conflicts.length > 0) return;
     await validateMerge(edits.base, edits.cib);
-    await this.write(edits, now);
+    await this.write(edits, await this.stepsOf(edits), now);
+  }
+
+  /** The user's changes that lead to these edits, which are the draft on any base. */
+  async stepsOf(draft: Edits): Promise<readonly Step[]> {
+    const { branch, store, client } = this;
+    if (!branch?.hasEdits) return [];
+    const record = parseRecord(store.readSteps(), branch.base.created);
+    return stepsOf(client, record, draft, digestOf([branch.shadow.texts.copy, record?.digest]));
   }
 
   /**
-   * Drops the edits of some objects. Conflicts over others remain.
-   * @returns warnings
+   * Adds changes.
+   * @param draft as `rebased` has given it
+   * @param snapshots the draft after each change
+   */
+  async add(draft: Edits, snapshots: readonly Snapshot[], now: Date): Promise<void> {
+    const steps = [...(await this.stepsOf(draft)), ...(await stepsFrom(draft, snapshots))];
+    await this.write({ ...draft, ...snapshots.at(-1) }, steps, now);
+  }
+
+  /**
+   * Takes back one change with its side effects. Conflicts over others remain.
    * @throws CibError with the draft unchanged
    */
-  async drop(ids: readonly string[], now: Date): Promise<string[]> {
+  async drop(id: string, requester: Requester): Promise<void> {
     const { branch } = this;
-    if (!branch?.hasEdits) return [];
+    if (!branch?.hasEdits) return;
     const { edits: merged, conflicts } = await this.merged();
     // Only the copy's own base keeps a conflict, but it may hold what ACLs hide.
     if (conflicts.length > 0 && (await isRestricted(branch))) throw this.errorFor(conflicts);
-    const { edits, warnings } = withoutEditsOf(conflicts.length > 0 ? branch.edits : merged, ids);
-    await this.write({ ...edits, cib: withStatus(edits.cib, merged.cib.child('status')) }, now);
-    return warnings;
+    const draft = conflicts.length > 0 ? branch.edits : merged;
+    const { edits, steps } = await withoutStep(draft, await this.stepsOf(draft), id, requester);
+    const cib = withStatus(edits.cib, merged.cib.child('status'));
+    await this.write({ ...edits, cib }, steps, new Date(requester.now()));
   }
 
-  /**
-   * Replaces the staged edits.
-   * @throws CibError `EAGAIN` if the copy has changed since it was opened
-   */
-  async write({ base, cib, renames }: Edits, now: Date): Promise<void> {
+  /** @throws CibError `EAGAIN` if the copy has changed since it was opened */
+  private async write(edits: Edits, steps: readonly Step[], now: Date): Promise<void> {
+    const { base, cib, renames } = edits;
+    refuseWhileCommitting(this.store);
     if (!this.branch) await createShadow(this.store, this.client, base, now);
     const { shadow, base: record } = this.branch ?? (await Branch.require(await this.store.read(), this.client));
     await this.store.write(
@@ -101,6 +141,8 @@ export class UserShadow {
       { ...record, cib: base, renames, wasEdited: true, committed: undefined, trial: undefined },
       shadow,
     );
+    // The edits are staged even without their record.
+    await this.store.writeSteps(JSON.stringify(recordOf(edits, record.created, steps))).catch(ignoreCibError);
   }
 
   /** After the commit. Edits that were added meanwhile stay staged. */
@@ -119,4 +161,8 @@ export class UserShadow {
 
 const storeOf = (user: string | undefined): ShadowStore => new ShadowStore(shadowNameOf(user), process.env);
 
-export const discardShadow = (user: string | undefined): Promise<void> => storeOf(user).delete();
+export async function discardShadow(user: string | undefined): Promise<void> {
+  const store = storeOf(user);
+  refuseWhileCommitting(store);
+  await store.delete();
+}

@@ -1,9 +1,9 @@
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { Cancel, Clock } from '../../lib/os/time/clock.js';
+import { shownVersions, type Versions } from '../change/versions.js';
 import { Language } from './language.js';
-import type { EditedText, Marks, OpenedText, Saved } from './messages.js';
-import { saveText } from './text.js';
-import { Versions } from './versions.js';
+import type { EditedText, Marks, OpenedText, Saved, TextError, TextFinding } from './messages.js';
+import { enterText, saveText } from './text.js';
 
 /** An analysis holds several trees of the configuration, so it is dropped after a pause in typing. */
 const IDLE_TIMEOUT_MS = 60_000;
@@ -18,10 +18,17 @@ export interface Author {
   readonly clock: Clock;
 }
 
+const findingOf = ({ text, line = 0 }: TextError): TextFinding => ({
+  range: { start: { line, character: 0 }, end: { line, character: 1 } },
+  severity: 'error',
+  message: text,
+});
+
 /** The texts that users have open. */
 export class Editors {
-  private readonly versions = new Versions();
   private readonly analyses = new Map<string, { readonly language: Language; readonly cancelExpiry: Cancel }>();
+
+  constructor(private readonly versions: Versions = shownVersions) {}
 
   async open(author: Author, id: string | undefined): Promise<OpenedText> {
     const version = await this.versions.keepCurrent(author.client, author.user);
@@ -30,16 +37,21 @@ export class Editors {
 
   async save({ client, user, mayGrant, clock }: Author, edited: EditedText): Promise<Saved> {
     const opened = await this.versions.find(client, user, edited.version);
-    return saveText(client, opened.cib, edited, { user, mayGrant, now: clock.now });
+    return saveText(client, opened, edited, { user, mayGrant, now: clock.now });
   }
 
-  /** Without a text, those of the text as it was opened. */
+  /** Without a text, those of the text as it was opened. A text has an error whenever saving would refuse it. */
   async marksOf(
     author: Author,
     { text, ...opened }: Pick<EditedText, 'version' | 'id'> & { text?: string },
   ): Promise<Marks> {
     const language = await this.languageOf(author, opened);
-    return language.marksOf(text ?? language.opened, author.client);
+    const { client, user, clock } = author;
+    const marks = await language.marksOf(text ?? language.opened, client);
+    if (text === undefined || marks.findings.some(({ severity }) => severity === 'error')) return marks;
+    const shown = await this.versions.find(client, user, opened.version);
+    const { errors } = await enterText(shown, { id: opened.id, text }, { user, now: clock.now });
+    return { ...marks, findings: [...errors.map(findingOf), ...marks.findings] };
   }
 
   async languageOf(

@@ -19,8 +19,9 @@ import { culpritSpan, pointAt } from '../../shell/source/places.js';
 import { type Surroundings, surroundingsIn } from '../../shell/source/surroundings.js';
 import { splitStatements } from '../../shell/syntax/read.js';
 import type { Requester } from '../change/review.js';
+import { editorSession } from '../change/session.js';
 import type { Marks, StatementHelp, Suggestion } from './messages.js';
-import { editorSession, excerptFor } from './text.js';
+import { excerptFor } from './text.js';
 
 const FILE = 'edit.crm';
 

@@ -1,6 +1,6 @@
 /** What the page's editor and its server exchange. Lines and characters count from 0. */
 import type { Position, Range } from 'vscode-languageserver';
-import type { Side } from '../../cib/merge/conflict.js';
+import type { Choices, DraftConflict } from '../change/request.js';
 
 /** A text as it was opened. */
 export interface OpenedText {
@@ -15,8 +15,8 @@ export interface EditedText extends OpenedText {
   readonly id?: string | undefined;
   /** The cursor, for completion and help. */
   readonly position?: Position;
-  /** The side that wins where the configuration has changed since the text was opened. */
-  readonly prefer?: Side | undefined;
+  /** For the conflicts with the changes since the text was opened. */
+  readonly choices?: Choices | undefined;
 }
 
 export interface TextFinding {
@@ -48,6 +48,11 @@ export interface StatementHelp {
   readonly examples: readonly string[];
 }
 
+export interface TextError {
+  readonly text: string;
+  readonly line?: number;
+}
+
 export type Saved =
   | {
       readonly kind: 'saved';
@@ -55,5 +60,5 @@ export type Saved =
       /** The new id of the opened object, or an empty one if it was deleted. */
       readonly successor?: string;
     }
-  | { readonly kind: 'invalid'; readonly errors: readonly { readonly text: string; readonly line?: number }[] }
-  | { readonly kind: 'conflict'; readonly conflicts: readonly string[] };
+  | { readonly kind: 'invalid'; readonly errors: readonly TextError[] }
+  | { readonly kind: 'conflict'; readonly conflicts: readonly DraftConflict[] };

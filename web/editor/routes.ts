@@ -1,4 +1,6 @@
 /** The routes of the Configuration view. */
+import { remembered } from '../attempts.js';
+import { isChoices } from '../change/request.js';
 import { failure, json } from '../reply.js';
 import { jsonBodyOf, queryRoute, type Route, type RouteContext, respond } from '../route.js';
 import type { Author, Editors } from './editors.js';
@@ -19,12 +21,12 @@ const authorOf = (client: Author['client'], { as, may, clock }: RouteContext): A
 const isIndex = (value: unknown): boolean => Number.isInteger(value) && (value as number) >= 0;
 
 function isEditedText(body: Partial<Record<keyof EditedText, unknown>>): body is EditedText {
-  const { version, text, id = '', prefer = 'mine', position = START } = body;
+  const { version, text, id = '', choices = {}, position = START } = body;
   const { line, character } = Object(position) as Readonly<Record<string, unknown>>;
   return (
     [version, text, id].every((each) => typeof each === 'string') &&
     [line, character].every(isIndex) &&
-    (prefer === 'mine' || prefer === 'theirs')
+    isChoices(choices)
   );
 }
 
@@ -65,5 +67,5 @@ export const EDITOR_ROUTES: Readonly<Record<string, Route>> = {
   text_help: textRoute(async (all, author, edited) => ({
     help: await (await all.languageOf(author, edited)).helpAt(edited.text, edited.position ?? START),
   })),
-  text_save: textRoute((all, author, edited) => all.save(author, edited), { printsData: false }),
+  text_save: remembered(textRoute((all, author, edited) => all.save(author, edited), { printsData: false })),
 };

@@ -1,40 +1,20 @@
 /** Opens and saves a text as the shell's `edit` does. */
 import { chainRenames } from '../../cib/merge/recorded.js';
 import { CibError, errorsIn } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
-import { NO_DAEMONS } from '../../lib/command/daemons.js';
-import { withStatus } from '../../lib/editing/impact.js';
 import { noSuchObject } from '../../lib/editing/objects.js';
-import { Conflicting, Reconciler, Workspace } from '../../lib/editing/workspace.js';
-import { SILENT } from '../../shell/console.js';
+import { type Edits, Workspace } from '../../lib/editing/workspace.js';
 import { type Excerpt, excerptOf } from '../../shell/levels/configure/excerpt.js';
-import { ROOT } from '../../shell/levels/root/root.js';
 import { withMembers } from '../../shell/levels/selector.js';
-import { Session } from '../../shell/session.js';
+import type { Session } from '../../shell/session.js';
+import { continued, NeedsChoices } from '../change/conflicts.js';
 import { refuseAclChanges } from '../change/grant.js';
+import { messageOf } from '../change/plan.js';
 import type { Requester } from '../change/review.js';
+import { editorSession } from '../change/session.js';
 import { UserShadow } from '../change/shadow.js';
-import type { EditedText, Saved } from './messages.js';
-
-/**
- * This process may have more rights than the user, so the session gets no CIB, daemons or file names.
- * @param remarks receives its messages
- */
-export function editorSession({ user, now }: Requester, remarks: string[] = []): Session {
-  const note = (text: string): void => void remarks.push(text.replace(/^INFO: /, '').trim());
-  const session = new Session(
-    { ...process.env, CIB_user: user, CIB_shadow: undefined },
-    { ...SILENT, out: note, err: note },
-    { force: false, no: true, wait: false, format: 'text' },
-    '',
-    () => new Date(now()),
-    { cib: () => Promise.reject(new CibError('ENOTCONN')), daemons: NO_DAEMONS, files: () => [] },
-  );
-  session.stack.push(ROOT);
-  return session;
-}
+import type { EditedText, Saved, TextError } from './messages.js';
 
 /** @throws CibError `ENXIO` if there is no such object */
 export function excerptFor(session: Session, workspace: Workspace, id: string | undefined): Promise<Excerpt> {
@@ -45,41 +25,52 @@ export function excerptFor(session: Session, workspace: Workspace, id: string | 
 }
 
 /**
- * Adds the edits of a text to the user's draft. Only a result of the kind `saved` has changed it.
- * @param opened the configuration that the text was printed from
+ * Enters a text into the configuration that it was printed from. Its errors are what refuses a save.
+ * @param opened that configuration
  */
-export async function saveText(
-  client: CibClient,
-  opened: Element,
-  { id, text, prefer }: EditedText,
-  requester: Requester & { readonly mayGrant: boolean },
-): Promise<Saved> {
+export async function enterText(
+  opened: Edits,
+  { id, text }: Pick<EditedText, 'id' | 'text'>,
+  requester: Requester,
+): Promise<{ workspace: Workspace; remarks: string[]; errors: TextError[] }> {
   const remarks: string[] = [];
-  const workspace = new Workspace(opened);
+  const workspace = new Workspace(opened.cib);
   const excerpt = await excerptFor(editorSession(requester, remarks), workspace, id);
   try {
     if (text !== excerpt.text) await excerpt.take(text);
+    return { workspace, remarks, errors: [] };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
-    const errors = errorsIn(error).map(({ message, details, place: { line } }) => ({
-      text: [message, ...details].join('; '),
-      ...(line !== undefined && { line: line - 1 }),
+    const errors = errorsIn(error).map((each) => ({
+      text: [messageOf(each), ...each.details].join('; '),
+      ...(each.place.line !== undefined && { line: each.place.line - 1 }),
     }));
-    return { kind: 'invalid', errors };
+    return { workspace, remarks, errors };
   }
+}
+
+/** Adds the edits of a text to the user's draft. Only a result of the kind `saved` has changed it. */
+export async function saveText(
+  client: CibClient,
+  opened: Edits,
+  edited: EditedText,
+  requester: Requester & { readonly mayGrant: boolean },
+): Promise<Saved> {
+  const { id, choices } = edited;
+  const { workspace, remarks, errors } = await enterText(opened, edited, requester);
+  if (errors.length > 0) return { kind: 'invalid', errors };
   if (!workspace.isChanged) return { kind: 'saved', remarks };
   const shadow = await UserShadow.open(client, requester.user);
   const draft = await shadow.rebased();
+  const entered = { cib: workspace.cib, renames: chainRenames([opened.renames ?? [], workspace.renames]) };
   try {
-    const merged = await new Reconciler(client, workspace, { prefer }).merge(draft.cib);
-    const cib = withStatus(merged.cib, draft.base.child('status'));
-    const edits = { ...draft, cib, renames: chainRenames([draft.renames ?? [], merged.renames]) };
-    if (!requester.mayGrant) refuseAclChanges(edits);
-    await shadow.write(edits, new Date(requester.now()));
-    if (id === undefined || workspace.named(id).length > 0) return { kind: 'saved', remarks };
-    return { kind: 'saved', remarks, successor: workspace.renames.find(([before]) => before === id)?.[1] ?? '' };
+    const snapshots = await continued(client, opened, [entered], draft, choices);
+    if (!requester.mayGrant) refuseAclChanges({ ...draft, ...snapshots.at(-1) });
+    await shadow.add(draft, snapshots, new Date(requester.now()));
   } catch (error) {
-    if (error instanceof Conflicting) return { kind: 'conflict', conflicts: error.details };
+    if (error instanceof NeedsChoices) return { kind: 'conflict', conflicts: error.conflicts };
     throw error;
   }
+  if (id === undefined || workspace.named(id).length > 0) return { kind: 'saved', remarks };
+  return { kind: 'saved', remarks, successor: workspace.renames.find(([before]) => before === id)?.[1] ?? '' };
 }

@@ -1,16 +1,22 @@
 import { Trash2 } from 'lucide-preact';
 import { createContext } from 'preact';
 import { useContext, useEffect, useRef, useState } from 'preact/hooks';
-import type { Applied, ChangeRequest, PlanView } from '../change/request.js';
+import { type Applied, type ChangeRequest, isEmptyEdit, type PlanView } from '../change/request.js';
 import type { DraftSummary } from '../queries/draft.js';
 import { Choices } from './choices.js';
+import { Conflicts } from './conflicts.js';
 import { Drafts, isOpen } from './draft-state.js';
 import { PlanText } from './plan.js';
-import { post } from './request.js';
+import { post, postChange } from './request.js';
 import { useMay } from './rights.js';
 
+type Proposal = ChangeRequest & {
+  /** It was applied or staged. */
+  onAccepted?(): void;
+};
+
 /** Opens the preview dialog for a change. */
-export type Propose = (request: ChangeRequest) => void;
+export type Propose = (request: Proposal) => void;
 
 export const Changes = createContext<Propose>(() => {});
 /** Previews `pcs` commands. */
@@ -41,7 +47,7 @@ export function DeleteButton({ name, line }: { readonly name: string; readonly l
 }
 
 interface Props {
-  readonly request: ChangeRequest;
+  readonly request: Proposal;
   close(applied?: Applied): void;
 }
 
@@ -49,8 +55,8 @@ interface Props {
 export function ChangeDialog({ request: proposed, close }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   const { summary } = useContext(Drafts);
-  const [request, setRequest] = useState<ChangeRequest>(
-    proposed.kind === 'commands' && isOpen(summary) ? { kind: 'draft', lines: proposed.lines } : proposed,
+  const [request, setRequest] = useState<Proposal>(
+    proposed.kind === 'commands' && isOpen(summary) ? { ...proposed, kind: 'draft' } : proposed,
   );
   useEffect(() => dialog.current?.showModal(), []);
   return (
@@ -63,40 +69,93 @@ export function ChangeDialog({ request: proposed, close }: Props) {
 function titleOf(request: ChangeRequest, plan: PlanView | undefined): string {
   if (plan?.problem !== undefined) return 'Cannot apply this change';
   if (request.kind !== 'draft' || plan?.isOperation) return 'Change preview';
-  return request.lines.length === 0 ? 'Review of the draft' : 'The draft with this change';
+  return isEmptyEdit(request) ? 'Review of the draft' : 'The draft with this change';
 }
 
 interface PreviewProps extends Props {
   replace(request: ChangeRequest): void;
 }
 
-function Preview({ request, close, replace }: PreviewProps) {
+const isCommit = (request: ChangeRequest): boolean => request.kind === 'draft' && isEmptyEdit(request);
+
+/** Runs what the user has approved. If the dialog is closed meanwhile, the page shows its progress and its failure. */
+function useSending(label: string, fail: (message: string) => void) {
+  const { setBackground } = useContext(Drafts);
+  const [isBusy, setBusy] = useState(false);
+  const state = useRef({ isOpen: true, running: '' }).current;
+  useEffect(
+    () => () => {
+      state.isOpen = false;
+      if (state.running !== '') setBackground({ kind: 'running', text: state.running });
+    },
+    [],
+  );
+  /** @param action gives the reason if it has changed nothing */
+  const send = async (action: () => Promise<string | undefined>): Promise<void> => {
+    setBusy(true);
+    state.running = label;
+    const failure = await action().catch(({ message }: Error) => message);
+    state.running = '';
+    setBusy(false);
+    if (!state.isOpen)
+      setBackground(failure === undefined ? undefined : { kind: 'failed', text: `${label}: ${failure}` });
+    else if (failure !== undefined) fail(failure);
+  };
+  return { isBusy, send };
+}
+
+/** The plan of a request, and the actions on it. */
+function useChange({ request: proposed, close }: Props) {
   const draft = useContext(Drafts);
   const [plan, setPlan] = useState<PlanView>();
   const [notice, setNotice] = useState('');
-  const [busy, setBusy] = useState(false);
   const [force, setForce] = useState(false);
+  const [comment, setComment] = useState('');
+  // The edit stays the previewed one, whatever changes later.
+  const [version, setVersion] = useState<string>();
+  const request = version === undefined ? proposed : { ...proposed, version };
   useEffect(() => {
-    post<PlanView>('plan', { request }).then(setPlan, (error: Error) => setNotice(error.message));
+    const show = (found: PlanView): void => {
+      setPlan(found);
+      setVersion(found.version);
+    };
+    post<PlanView>('plan', { request }).then(show, (error: Error) => setNotice(error.message));
   }, []);
-  const attempt = (send: () => Promise<void>) => async (): Promise<void> => {
-    setBusy(true);
-    await send().catch((error: Error) => setNotice(error.message));
-    setBusy(false);
+  const { isBusy, send } = useSending(plan?.commands.join('; ') ?? '', setNotice);
+  /** A conflict that has arisen since the preview needs a choice. */
+  const orConflicts = async (error: Error): Promise<string> => {
+    const again = version === undefined ? undefined : await post<PlanView>('plan', { request }).catch(() => undefined);
+    if (again?.conflicts) setPlan(again);
+    return error.message;
   };
-  const apply = attempt(async () => {
-    const done = await post<Applied>('apply', { request, digest: plan?.digest, force });
-    if (!done.plan) return close(done);
+  const accepted = (applied?: Applied): undefined => {
+    proposed.onAccepted?.();
+    close(applied);
+  };
+  const apply = async (): Promise<string | undefined> => {
+    if (isCommit(request) && draft.summary) draft.set({ ...draft.summary, isCommitting: true });
+    const done = await postChange<Applied>('apply', { request, digest: plan?.digest, force, comment });
+    if (!done.plan) return accepted(done);
     setPlan(done.plan);
     setForce(false);
-    setNotice(
-      `The cluster${request.kind === 'draft' ? ' or the draft' : ''} has changed since the preview. Updated impact:`,
-    );
-  });
-  const stage = attempt(async () => {
-    draft.set(await post<DraftSummary>('stage', { request }));
-    close();
-  });
+    return `The cluster${request.kind === 'draft' ? ' or the draft' : ''} has changed since the preview. Review the updated impact.`;
+  };
+  const stage = async (): Promise<undefined> => {
+    draft.set(await postChange<DraftSummary>('stage', { request }));
+    accepted();
+  };
+  const actions = {
+    apply: () => send(() => apply().catch(orConflicts)),
+    stage: () => send(() => stage().catch(orConflicts)),
+    cancel: () => close(),
+    toggleForce: () => setForce(!force),
+  };
+  return { request, plan, notice, isBusy, force, setComment, actions };
+}
+
+function Preview({ replace, ...props }: PreviewProps) {
+  const { request, plan, notice, isBusy, force, setComment, actions } = useChange(props);
+  const isValid = plan !== undefined && plan.problem === undefined;
   return (
     <>
       <h2>{titleOf(request, plan)}</h2>
@@ -105,17 +164,25 @@ function Preview({ request, close, replace }: PreviewProps) {
           {command}
         </code>
       ))}
-      {notice !== '' && <p class="note critical lines">{notice}</p>}
+      {notice !== '' && !plan?.conflicts && <p class="note critical lines">{notice}</p>}
       {!plan && notice === '' && <p class="soft">Calculating the transition …</p>}
       {plan?.problem !== undefined && <p class="note critical lines">{plan.problem}</p>}
-      {plan && plan.problem === undefined && <PlanText plan={plan} />}
-      <Choices
-        request={request}
-        plan={plan}
-        isBusy={busy}
-        isForced={force}
-        actions={{ apply, stage, replace, cancel: () => close(), toggleForce: () => setForce(!force) }}
-      />
+      {plan?.conflicts && 'lines' in request && (
+        <Conflicts
+          conflicts={plan.conflicts}
+          choose={(choices) => replace({ ...request, choices: { ...request.choices, ...choices } })}
+        />
+      )}
+      {isValid && <PlanText plan={plan} />}
+      {isValid && isCommit(request) && (
+        <div class="fields">
+          <label>
+            Comment <span class="soft">Optional. History shows it.</span>
+            <input autocomplete="off" onInput={({ currentTarget }) => setComment(currentTarget.value)} />
+          </label>
+        </div>
+      )}
+      <Choices request={request} plan={plan} isBusy={isBusy} isForced={force} actions={{ ...actions, replace }} />
     </>
   );
 }

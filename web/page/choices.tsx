@@ -1,5 +1,5 @@
 import { useContext } from 'preact/hooks';
-import type { ChangeRequest, PlanView } from '../change/request.js';
+import { type ChangeRequest, isEmptyEdit, type PlanView } from '../change/request.js';
 import { Drafts } from './draft-state.js';
 
 interface Props {
@@ -21,14 +21,15 @@ interface Props {
 export function Choices({ request, plan, isBusy, isForced, actions }: Props) {
   const { summary } = useContext(Drafts);
   const isOperation = request.kind === 'operation' || plan?.isOperation === true;
-  const lines = 'lines' in request && !isOperation ? request.lines : [];
-  const isAddition = request.kind === 'draft' && lines.length > 0;
-  const isCommit = request.kind === 'draft' && request.lines.length === 0;
+  const isEdit = 'lines' in request && !isOperation && !isEmptyEdit(request);
+  const isAddition = request.kind === 'draft' && isEdit;
+  const isCommit = request.kind === 'draft' && isEmptyEdit(request);
   // An addition can take back all that the draft has.
   const isPossible =
     plan !== undefined && plan.problem === undefined && (plan.changes.length > 0 || isOperation || isAddition);
   const mayApply = isPossible && !isAddition;
-  const alternative = isAddition ? { label: 'Preview without the draft', lines } : plan?.alternative;
+  const alternative = plan?.alternative;
+  const kind = isAddition ? 'draft' : 'commands';
   return (
     <footer>
       {mayApply && plan.needsForce && (
@@ -40,11 +41,16 @@ export function Choices({ request, plan, isBusy, isForced, actions }: Props) {
         {isPossible && !isBusy ? 'Cancel' : 'Close'}
       </button>
       {alternative && (
-        <button type="button" onClick={() => actions.replace({ kind: 'commands', lines: alternative.lines })}>
+        <button type="button" onClick={() => actions.replace({ kind, lines: alternative.lines })}>
           {alternative.label}
         </button>
       )}
-      {isPossible && lines.length > 0 && summary && (
+      {isAddition && (
+        <button type="button" disabled={isBusy} onClick={() => actions.replace({ ...request, kind: 'commands' })}>
+          Preview without the draft
+        </button>
+      )}
+      {isPossible && isEdit && summary && (
         <button type="button" class={isAddition ? 'primary' : ''} disabled={isBusy} onClick={actions.stage}>
           Add to draft
         </button>

@@ -1,19 +1,22 @@
 import { ShieldCheck } from 'lucide-preact';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
-import { shellLine } from '../../lib/os/processes/shell-line.js';
+import type { ConfiguredProperties } from '../queries/configured.js';
 import type { AccessView, ClusterView, Pair } from '../view/view.js';
 import { Card, Empty, Pairs } from './card.js';
-import { useCommands } from './change.js';
 import { PairForm } from './pair-form.js';
+import { useQuery } from './query.js';
 import { useMay } from './rights.js';
 import { TextLink } from './text-link.js';
 
-const valuesOf = (pairs: readonly Pair[]) => Object.fromEntries(pairs.map(({ name, value }) => [name, value]));
+function PropertyForm({ revision }: { readonly revision: string }) {
+  const found = useQuery<ConfiguredProperties>('properties', [revision]);
+  if (typeof found !== 'object') return <p class="soft">{found ?? 'Loading …'}</p>;
+  return <PairForm known={CLUSTER_OPTIONS.options} object="property" scope="" {...found} isReadOnly={false} />;
+}
 
 /** The cluster properties, the defaults and the ACLs. */
 export function ClusterSettings({ view }: { readonly view: ClusterView }) {
   const may = useMay();
-  const run = useCommands();
   const [summary] = view.summary;
   if (!summary) return null;
   const { options, resourceDefaults, operationDefaults, access } = summary;
@@ -25,11 +28,7 @@ export function ClusterSettings({ view }: { readonly view: ClusterView }) {
           {may('properties') && (
             <details>
               <summary>Edit cluster properties</summary>
-              <PairForm
-                known={CLUSTER_OPTIONS.options}
-                values={valuesOf(options)}
-                onChange={(changed) => run(shellLine(['property', 'set', ...changed]))}
-              />
+              <PropertyForm revision={summary.revision} />
             </details>
           )}
         </div>

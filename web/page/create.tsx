@@ -144,7 +144,7 @@ const ADDRESS_AGENT = 'ocf:heartbeat:IPaddr2';
 function commandsFor(form: FormData, agent: string): string[][] {
   const id = String(form.get('id'));
   const place = String(form.get('place') ?? '');
-  const parameters = changedParameters(form, {});
+  const parameters = changedParameters(form, {}).map((pair) => pair.join('='));
   if (isFenceAgent(agent)) return [['stonith', 'create', id, agent.slice('stonith:'.length), ...parameters]];
   const create = ['resource', 'create', id, agent, ...parameters];
   if (place !== WITH_ADDRESS) return [[...create, ...wordsFor(place)]];

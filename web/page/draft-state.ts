@@ -8,6 +8,14 @@ import { get } from './request.js';
 
 export type Mark = DraftChange['change'] | 'conflict';
 
+/** A change that went on after its dialog was closed. */
+export interface Background {
+  readonly kind: 'running' | 'failed';
+  readonly text: string;
+}
+
+const COMMIT_POLL_MS = 1000;
+
 /** What this user has staged, and may stage. */
 export interface DraftState {
   /** Undefined while it loads. */
@@ -16,13 +24,21 @@ export interface DraftState {
   readonly marks: ReadonlyMap<string, Mark>;
   /** For `useMay`. */
   readonly rights: Rights;
+  readonly background?: Background | undefined;
   set(summary: DraftSummary): void;
+  setBackground(background: Background | undefined): void;
 }
 
 /** Until the first answer. */
 const NO_RIGHTS: Rights = {};
 
-export const Drafts = createContext<DraftState>({ summary: undefined, marks: new Map(), rights: NO_RIGHTS, set() {} });
+export const Drafts = createContext<DraftState>({
+  summary: undefined,
+  marks: new Map(),
+  rights: NO_RIGHTS,
+  set() {},
+  setBackground() {},
+});
 
 export const isOpen = (summary: DraftSummary | undefined): boolean =>
   summary !== undefined && (summary.changes.length > 0 || summary.problem !== undefined);
@@ -46,6 +62,14 @@ const unlessEqual =
 export function useDraft(reloadOn: readonly unknown[]): DraftState {
   const [summary, setSummary] = useState<DraftSummary>();
   const [rights, setRights] = useState<Rights>(NO_RIGHTS);
+  const [background, setBackground] = useState<Background>();
+  const [polls, setPolls] = useState(0);
+  // A commit that fails leaves the revision as it was.
+  useEffect(() => {
+    if (!summary?.isCommitting) return;
+    const timer = setInterval(() => setPolls((count) => count + 1), COMMIT_POLL_MS);
+    return () => clearInterval(timer);
+  }, [summary?.isCommitting]);
   // An answer is outdated by a later request, and by the result of an edit.
   const latest = useMemo(() => ({ draft: 0, rights: 0 }), []);
   useEffect(() => {
@@ -63,15 +87,15 @@ export function useDraft(reloadOn: readonly unknown[]): DraftState {
     load();
     addEventListener('focus', load);
     return () => removeEventListener('focus', load);
-  }, reloadOn);
+  }, [...reloadOn, polls]);
   const marks = useMemo(() => marksOf(summary), [summary]);
   return useMemo(() => {
     const set = (next: DraftSummary): void => {
       latest.draft++;
       setSummary(next);
     };
-    return { summary, marks, rights, set };
-  }, [summary, marks, rights]);
+    return { summary, marks, rights, background, set, setBackground };
+  }, [summary, marks, rights, background]);
 }
 
 /**

@@ -1,11 +1,13 @@
 import { Layers } from 'lucide-preact';
-import { useState } from 'preact/hooks';
+import { useContext, useState } from 'preact/hooks';
 import { shellLine } from '../../lib/os/processes/shell-line.js';
-import type { ClusterView } from '../view/view.js';
+import type { ClusterView, LevelView } from '../view/view.js';
 import { Card, Empty } from './card.js';
 import { DeleteButton, useCommands } from './change.js';
 import { Choice } from './constraint-form.js';
+import { Drafts, type Mark } from './draft-state.js';
 import { useMay } from './rights.js';
+import { MarkChip } from './staged.js';
 
 interface Props {
   readonly view: ClusterView;
@@ -13,19 +15,38 @@ interface Props {
   readonly devices: readonly string[];
 }
 
+/** Those that the draft deletes stay, since they still exist. */
+function withMarks(levels: readonly LevelView[], former = levels): (LevelView & { mark?: Mark })[] {
+  const has = (others: readonly LevelView[], { name, value }: LevelView, isExact = false): boolean =>
+    others.some((other) => other.name === name && (!isExact || other.value === value));
+  return [
+    ...levels.map((level) =>
+      has(former, level, true)
+        ? level
+        : { ...level, mark: has(former, level) ? ('update' as const) : ('create' as const) },
+    ),
+    ...former.filter((level) => !has(levels, level)).map((level) => ({ ...level, mark: 'delete' as const })),
+  ];
+}
+
+/** A target can have two levels with one number, so the devices are named too. */
+const deletionOf = ({ selector, value }: LevelView): string =>
+  shellLine(['stonith', 'level', 'delete', ...selector, 'stonith', ...value.split(', ')]);
+
 export function Levels({ view, devices }: Props) {
   const mayChange = useMay()('levels');
-  const levels = view.summary[0]?.fencingLevels ?? [];
+  const former = useContext(Drafts).summary?.view?.summary.former[0]?.fencingLevels;
+  const levels = withMarks(view.summary[0]?.fencingLevels ?? [], former);
   if (levels.length === 0 && devices.length === 0) return null;
   return (
     <Card title="Levels" note={levels.length} actions={mayChange && <LevelForm view={view} devices={devices} />}>
       <ul class="cards">
-        {levels.map(({ name, value, selector }) => (
-          <li key={name}>
+        {levels.map(({ mark, ...level }) => (
+          <li key={`${level.name} ${level.value}`}>
             <div>
-              <b>{name}</b> <span>{value}</span>
+              <b>{level.name}</b> <span>{level.value}</span> {mark && <MarkChip mark={mark} />}
             </div>
-            {mayChange && <DeleteButton name={name} line={shellLine(['stonith', 'level', 'delete', ...selector])} />}
+            {mayChange && mark !== 'delete' && <DeleteButton name={level.name} line={deletionOf(level)} />}
           </li>
         ))}
       </ul>

@@ -1,7 +1,8 @@
+import { useContext } from 'preact/hooks';
 import type { Option } from '../../cib/options/option.js';
-import { shellLine } from '../../lib/os/processes/shell-line.js';
-import type { ConfiguredOperation } from '../queries/configured.js';
-import { CommandButton, useCommands } from './change.js';
+import type { ValueEdit } from '../change/request.js';
+import type { Configured } from '../queries/configured.js';
+import { Changes } from './change.js';
 import { PairForm } from './pair-form.js';
 import { useMay } from './rights.js';
 import { ObjectLink } from './text-link.js';
@@ -19,65 +20,57 @@ const OPTIONS: readonly Option[] = [
 ];
 
 interface Props {
-  /** `resource` or `stonith`. */
-  readonly noun: string;
   readonly resource: string;
-  readonly operations: readonly ConfiguredOperation[];
+  readonly found: Configured;
 }
 
-const wordsOf = (options: ConfiguredOperation['options']): string[] =>
-  Object.entries(options).map((pair) => pair.join('='));
+/** `set` adds the operation of a path, with the interval that its agent advises unless the path has one. */
+function additionIn(form: FormData, object: string): ValueEdit {
+  const [action, interval, timeout] = ['action', 'interval', 'timeout'].map((name) => String(form.get(name)).trim());
+  const scope = interval ? `${action}.${interval}` : `${action}`;
+  return { object, scope, ...(timeout ? { name: 'timeout', value: timeout } : { name: 'interval', value: interval }) };
+}
 
-const mergedWords = (options: ConfiguredOperation['options'], changed: readonly string[]): string[] => [
-  ...wordsOf(options).filter((word) => !changed.some((each) => each.split('=')[0] === word.split('=')[0])),
-  ...changed,
-];
-
-export function Operations({ noun, resource, operations }: Props) {
-  const run = useCommands();
-  const isReadOnly = !useMay()('operations', resource);
-  const addition = (name: string, words: readonly string[]): string =>
-    shellLine([noun, 'op', 'add', resource, name, ...words.filter((word) => !/^[^=]*=$/.test(word))]);
-  const removal = (id: string): string => shellLine([noun, 'op', 'remove', id]);
-  // `pcs resource update` cannot tell two monitors of one role apart.
-  const replace = ({ id, name, options }: ConfiguredOperation, changed: readonly string[]): void => {
-    run(
-      removal(id),
-      `${addition(name, [`id=${id}`, ...mergedWords(options, changed)])}${hasTwin(operations, id) ? ' --force' : ''}`,
-    );
-  };
+export function Operations({ resource, found: { operations, version } }: Props) {
+  const propose = useContext(Changes);
+  const isReadOnly = !useMay()('operations', resource) || version === undefined;
+  const edit = (value: ValueEdit): void => propose({ kind: 'commands', lines: [], values: [value], version });
   const add = (event: SubmitEvent): void => {
     event.preventDefault();
-    const { action, ...options } = Object.fromEntries(new FormData(event.currentTarget as HTMLFormElement));
-    run(addition(String(action), wordsOf(options as Record<string, string>)));
+    const addition = additionIn(new FormData(event.currentTarget as HTMLFormElement), resource);
+    if (addition.value) edit(addition);
+    else (event.currentTarget as HTMLFormElement).querySelector('input')?.focus();
   };
   return (
     <section aria-label="Operations">
       <h3>Operations</h3>
-      {operations.map((operation) => (
-        <details key={operation.id}>
+      {operations.map(({ id, name, options, scope = id, owner }) => (
+        <details key={scope}>
           <summary>
-            <b>{operation.name}</b> {wordsOf(operation.options).join(' ')}
+            <b>{name}</b>{' '}
+            {Object.entries(options)
+              .map((pair) => pair.join('='))
+              .join(' ')}
           </summary>
-          {operation.readOnly && <Origin operation={operation} resource={resource} />}
-          {operation.isOverridable && (
-            <PairForm
-              known={OPTIONS}
-              values={{ timeout: '', ...operation.options }}
-              isReadOnly={isReadOnly}
-              onChange={(changed) => run(addition(operation.name, mergedWords(operation.options, changed)))}
-            />
+          {owner !== undefined && (
+            <p class="soft">
+              It belongs to <ObjectLink id={owner} />. A change here overrides it for {resource} only.
+            </p>
           )}
-          {!operation.readOnly && (
-            <PairForm
-              known={OPTIONS}
-              values={{ timeout: '', ...operation.options }}
-              isReadOnly={isReadOnly}
-              onChange={(changed) => replace(operation, changed)}
-            >
-              <CommandButton label="Remove operation" line={removal(operation.id)} />
-            </PairForm>
-          )}
+          <PairForm
+            known={OPTIONS}
+            object={resource}
+            scope={scope}
+            values={{ timeout: '', ...options }}
+            version={version}
+            isReadOnly={isReadOnly}
+          >
+            {owner === undefined && (
+              <button type="button" onClick={() => edit({ object: resource, scope, name: '' })}>
+                Remove operation
+              </button>
+            )}
+          </PairForm>
         </details>
       ))}
       {!isReadOnly && (
@@ -95,26 +88,5 @@ export function Operations({ noun, resource, operations }: Props) {
         </form>
       )}
     </section>
-  );
-}
-
-/** Why the form cannot replace an operation, and where to edit it. */
-const Origin = ({ operation, resource }: { readonly operation: ConfiguredOperation; readonly resource: string }) => (
-  <p class="soft">
-    {operation.readOnly}{' '}
-    {operation.owner && (
-      <>
-        Edit <ObjectLink id={operation.owner} /> as text
-        {operation.isOverridable && `, or override it here for ${resource} only`}.
-      </>
-    )}
-  </p>
-);
-
-/** pcs adds a second operation of one action and role only if it is forced. */
-function hasTwin(operations: readonly ConfiguredOperation[], id: string): boolean {
-  const own = operations.find((each) => each.id === id);
-  return operations.some(
-    (each) => each !== own && each.name === own?.name && each.options['role'] === own.options['role'],
   );
 }

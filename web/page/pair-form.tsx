@@ -1,18 +1,9 @@
-import type { ComponentChildren } from 'preact';
 import type { Option } from '../../cib/options/option.js';
 import type { ParameterDescription } from '../queries/agents.js';
-import { changedParameters, ParameterFields } from './parameters.js';
-import { useMay } from './rights.js';
+import { ValueForm, type ValueFormProps } from './value-form.js';
 
-interface Props {
+interface Props extends ValueFormProps {
   readonly known: readonly Option[];
-  readonly values: Readonly<Record<string, string>>;
-  /** By default, if the user may change nothing at all. */
-  readonly isReadOnly?: boolean;
-  /** Further buttons. */
-  readonly children?: ComponentChildren;
-  /** @param changed as `name=value`; an empty value removes the setting */
-  onChange(changed: readonly string[]): void;
 }
 
 /** The settings that have a value, under the name that they are stored by, and then the other known ones. */
@@ -31,28 +22,6 @@ function fieldsFor({ known, values }: Pick<Props, 'known' | 'values'>): Paramete
 }
 
 /** A form for meta attributes, cluster properties or the options of an operation. */
-export function PairForm({ known, values, children, onChange, ...props }: Props) {
-  const may = useMay();
-  const { isReadOnly = !may('change') } = props;
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault();
-    const changed = changedParameters(new FormData(event.currentTarget as HTMLFormElement), values);
-    if (changed.length > 0) onChange(changed);
-  };
-  return (
-    <form key={JSON.stringify(values)} class="fields" onSubmit={submit}>
-      <ParameterFields
-        parameters={fieldsFor({ known, values })}
-        values={values}
-        noun="settings"
-        isReadOnly={isReadOnly}
-      />
-      {!isReadOnly && (
-        <div class="actions">
-          <button type="submit">Preview changes</button>
-          {children}
-        </div>
-      )}
-    </form>
-  );
-}
+export const PairForm = ({ known, ...form }: Props) => (
+  <ValueForm {...form} noun="settings" fieldsFor={(values) => fieldsFor({ known, values })} />
+);

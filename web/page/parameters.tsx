@@ -88,12 +88,18 @@ interface FieldProps {
   readonly isReadOnly: boolean;
 }
 
-const SECRET_FIELD = {
-  type: 'password',
-  autocomplete: 'new-password',
-  // Typing must replace the mask, which looks like the rest of a password.
-  onFocus: ({ currentTarget }: FocusEvent) => (currentTarget as HTMLInputElement).select(),
-} as const;
+const SECRET_FIELD = { type: 'password', autocomplete: 'new-password' } as const;
+const STORED_SECRET_FIELD = { defaultValue: '', placeholder: 'set, and hidden' } as const;
+/** Marks a password that is set. Its field is empty until a new one is typed, so that no mask can be edited. */
+const KEPT_PREFIX = 'kept.';
+const REMOVED_PREFIX = 'removed.';
+
+const SecretRemoval = ({ name }: { readonly name: string }) => (
+  <label class="check">
+    <input type="checkbox" name={REMOVED_PREFIX + name} /> Remove {name}
+    <input type="hidden" name={KEPT_PREFIX + name} />
+  </label>
+);
 
 function Field({ parameter, value, isReadOnly }: FieldProps) {
   const { name, short, required, values, secret } = parameter;
@@ -101,26 +107,33 @@ function Field({ parameter, value, isReadOnly }: FieldProps) {
   const shared = { name: FIELD_PREFIX + name, defaultValue: value ?? '', required, readOnly: isReadOnly };
   const list = values.length > 0 ? `values-${name}` : undefined;
   const plain = { placeholder: parameter.default ?? '', list, autocomplete: 'off', spellcheck: false };
+  const isStoredSecret = isSecret && value !== undefined;
   return (
-    <label>
-      {name}
-      {short !== '' && short !== name && <span class="soft"> {short}</span>}
-      <input {...shared} {...(isSecret ? SECRET_FIELD : plain)} />
-      {values.length > 0 && (
-        <datalist id={`values-${name}`}>
-          {values.map((each) => (
-            <option key={each} value={each} />
-          ))}
-        </datalist>
-      )}
-    </label>
+    <>
+      <label>
+        {name}
+        {short !== '' && short !== name && <span class="soft"> {short}</span>}
+        <input {...shared} {...(isSecret ? SECRET_FIELD : plain)} {...(isStoredSecret && STORED_SECRET_FIELD)} />
+        {values.length > 0 && (
+          <datalist id={`values-${name}`}>
+            {values.map((each) => (
+              <option key={each} value={each} />
+            ))}
+          </datalist>
+        )}
+      </label>
+      {isStoredSecret && !isReadOnly && <SecretRemoval name={name} />}
+    </>
   );
 }
 
-/** The changed parameters, as `name=value`. */
-export const changedParameters = (form: FormData, before: Readonly<Record<string, string>>): string[] =>
-  [...form].flatMap(([field, value]) => {
-    const name = field.startsWith(FIELD_PREFIX) ? field.slice(FIELD_PREFIX.length) : undefined;
+/** The changed parameters. An empty value removes one. */
+export const changedParameters = (form: FormData, before: Readonly<Record<string, string>>): [string, string][] =>
+  [...form].flatMap(([field, value]): [string, string][] => {
+    if (!field.startsWith(FIELD_PREFIX)) return [];
+    const name = field.slice(FIELD_PREFIX.length);
+    if (value === '' && form.has(REMOVED_PREFIX + name)) return [[name, '']];
     // An input field drops line breaks.
-    return name === undefined || value === (before[name] ?? '').replace(/[\r\n]/g, '') ? [] : [`${name}=${value}`];
+    const shown = form.has(KEPT_PREFIX + name) ? '' : (before[name] ?? '').replace(/[\r\n]/g, '');
+    return value === shown ? [] : [[name, String(value)]];
   });

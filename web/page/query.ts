@@ -2,8 +2,8 @@ import { useContext, useEffect, useState } from 'preact/hooks';
 import { Drafts } from './draft-state.js';
 import { get } from './request.js';
 
-/** The server answers it from the user's draft, so it is repeated when that changes. */
-const FROM_DRAFT = 'configured?';
+/** The server answers these from the user's draft, so they are repeated when that changes. */
+const FROM_DRAFT = /^(?:configured\?|properties$)/;
 
 /**
  * The answer to a query, or the message of its error. It is undefined until the first one arrives.
@@ -26,6 +26,6 @@ export function useQuery<Body extends object>(
     return () => {
       isCurrent = false;
     };
-  }, [path, path?.startsWith(FROM_DRAFT) && summary, ...triggers]);
+  }, [path, FROM_DRAFT.test(path ?? '') && summary, ...triggers]);
   return found;
 }

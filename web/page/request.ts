@@ -10,6 +10,12 @@ export class RequestError extends Error {
   }
 }
 
+export class UnknownResult extends Error {
+  constructor() {
+    super('The server does not answer. The change may have been made: check before you try again.');
+  }
+}
+
 async function bodyOf<Body>(response: Response): Promise<Body> {
   const answer = await response.json();
   if (!response.ok) throw new RequestError(response.status, answer.message);
@@ -39,6 +45,36 @@ const send = async <Body>(url: string, body: unknown): Promise<Body> =>
   );
 
 export const post = <Body>(path: string, body: unknown): Promise<Body> => send(address(path), body);
+
+const ASK_AGAIN_MS = 1000;
+const MAX_UNANSWERED = 30;
+/** From a host that forwards the request, or from a proxy. */
+const isGatewayError = (status: number): boolean => status >= 502 && status <= 504;
+const STILL_RUNNING = 202;
+
+const isLostReply = (error: unknown): boolean => !(error instanceof RequestError) || isGatewayError(error.status);
+
+/** Sends a change. If its reply is lost, it may still have been made, so the server is asked for that reply. */
+export async function postChange<Body>(path: string, body: unknown): Promise<Body> {
+  const query = `?attempt=${crypto.getRandomValues(new Uint32Array(2)).join('-')}`;
+  const result = address(`attempt${query}`);
+  try {
+    return await post<Body>(path + query, body);
+  } catch (error) {
+    if (!isLostReply(error)) throw error;
+  }
+  for (let unanswered = 0; unanswered < MAX_UNANSWERED; ) {
+    await new Promise((resolve) => setTimeout(resolve, ASK_AGAIN_MS));
+    try {
+      const response = await fetch(result);
+      if (response.status !== STILL_RUNNING) return await bodyOf<Body>(response);
+    } catch (error) {
+      if (!isLostReply(error)) throw error;
+      unanswered++;
+    }
+  }
+  throw new UnknownResult();
+}
 
 /** The session belongs to this server, whichever cluster is selected. */
 export const logIn = <Body>(form: unknown): Promise<Body> => send(`${pathTo(undefined)}/login`, form);

@@ -1,7 +1,6 @@
 import { Eraser } from 'lucide-preact';
 import { useContext } from 'preact/hooks';
 import type { Configured } from '../queries/configured.js';
-import { isFenceAgent } from '../view/agent.js';
 import type { ClusterView, FailureView, ResourceView } from '../view/view.js';
 import { Pairs } from './card.js';
 import { Changes } from './change.js';
@@ -126,7 +125,6 @@ function Definition({ resource, revision }: { readonly resource: string; readonl
   const found = useQuery<Configured>(`configured?id=${encodeURIComponent(resource)}`, [revision]);
   if (typeof found !== 'object') return null;
   const pairs = Object.entries(found.parameters).map(([name, value]) => ({ name, value }));
-  const noun = isFenceAgent(found.agent) ? 'stonith' : 'resource';
   return (
     <>
       {pairs.length > 0 && (
@@ -135,7 +133,7 @@ function Definition({ resource, revision }: { readonly resource: string; readonl
           <Pairs pairs={pairs} />
         </section>
       )}
-      {found.operations && <Operations noun={noun} resource={resource} operations={found.operations} />}
+      {found.operations && <Operations resource={resource} found={found} />}
     </>
   );
 }

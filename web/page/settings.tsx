@@ -1,13 +1,11 @@
 import { PRIMITIVE_META } from '../../cib/options/primitive.js';
-import { shellLine } from '../../lib/os/processes/shell-line.js';
 import type { Configured } from '../queries/configured.js';
-import { isFenceAgent } from '../view/agent.js';
-import { useCommands } from './change.js';
 import { Operations } from './operations.js';
 import { PairForm } from './pair-form.js';
-import { changedParameters, fieldsOf, ParameterFields, useAgent } from './parameters.js';
+import { fieldsOf, useAgent } from './parameters.js';
 import { useQuery } from './query.js';
 import { useMay } from './rights.js';
+import { ValueForm } from './value-form.js';
 
 interface Props {
   readonly resource: string;
@@ -17,24 +15,24 @@ interface Props {
 
 /** The forms for a resource's parameters, operations and meta attributes. An open draft gives their values. */
 export function Settings({ resource, revision }: Props) {
-  const run = useCommands();
   const may = useMay();
   const found = useQuery<Configured>(`configured?id=${encodeURIComponent(resource)}`, [revision]);
   if (typeof found !== 'object') return null;
-  const noun = isFenceAgent(found.agent) ? 'stonith' : 'resource';
   const title = `Meta attributes of ${resource}`;
   return (
     <>
-      <Parameters noun={noun} resource={resource} found={found} />
+      <Parameters resource={resource} found={found} />
       {/* Another host may run a release that does not list the operations. */}
-      {found.agent && found.operations && <Operations noun={noun} resource={resource} operations={found.operations} />}
+      {found.agent && found.operations && <Operations resource={resource} found={found} />}
       <section aria-label={title}>
         <h3>{title}</h3>
         <PairForm
           known={PRIMITIVE_META.options}
           values={found.meta}
           isReadOnly={!may('meta', resource)}
-          onChange={(changed) => run(shellLine([noun, 'meta', resource, ...changed]))}
+          object={resource}
+          scope="meta"
+          version={found.version}
         />
       </section>
     </>
@@ -42,41 +40,28 @@ export function Settings({ resource, revision }: Props) {
 }
 
 interface ParametersProps {
-  readonly noun: string;
   readonly resource: string;
   readonly found: Configured;
 }
 
-function Parameters({ noun, resource, found: { agent: name, parameters: values } }: ParametersProps) {
-  const run = useCommands();
+function Parameters({ resource, found: { agent: name, parameters: values, version } }: ParametersProps) {
   const may = useMay();
   const agent = useAgent(name ?? '');
   if (name === undefined ? Object.keys(values).length === 0 : agent === undefined) return null;
   const known = typeof agent === 'object' ? agent.parameters : [];
-  // pcs cannot set the parameters of a group or clone.
-  const isReadOnly = name === undefined || !may('parameters', resource);
-  const isKnown = (word: string): boolean =>
-    word.endsWith('=') || known.some((each) => [each.name, ...(each.aliases ?? [])].includes(word.replace(/=.*/s, '')));
-  const submit = (event: SubmitEvent): void => {
-    event.preventDefault();
-    const changed = changedParameters(new FormData(event.currentTarget as HTMLFormElement), values);
-    // pcs refuses what the metadata lacks, even if it is set already. The preview still verifies the result.
-    const force = typeof agent === 'object' && changed.every(isKnown) ? [] : ['--force'];
-    if (changed.length > 0) run(shellLine([noun, 'update', resource, ...changed, ...force]));
-  };
   return (
     <section aria-label={`Parameters of ${resource}`}>
       <h3>Parameters</h3>
       {typeof agent === 'string' && <p class="problem">{agent}</p>}
-      {/* Not validated, because a required parameter may come from a template or another set. */}
-      <form key={JSON.stringify([resource, values])} noValidate class="fields" onSubmit={submit}>
-        <ParameterFields parameters={fieldsOf(known, values)} values={values} isReadOnly={isReadOnly} />
-        {!isReadOnly && (
-          <div class="actions">
-            <button type="submit">Preview changes</button>
-          </div>
-        )}
-      </form>
+      <ValueForm
+        object={resource}
+        scope="params"
+        values={values}
+        version={version}
+        noun="parameters"
+        fieldsFor={(shown) => fieldsOf(known, shown)}
+        isReadOnly={!may('parameters', resource)}
+      />
     </section>
   );
 }

@@ -1,75 +1,85 @@
 import { maskedValue } from '../../cib/options/secrets.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { agentText } from '../../cib/view/agent.js';
-import { overrideKey, resourceView, type SetKind, sectionIn, settingsOf } from '../../cib/view/view.js';
+import { clusterOptions, resourceView, type SetKind, sectionIn, settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
+import { operationName } from '../../lib/editing/objects.js';
+import type { Edits } from '../../lib/editing/workspace.js';
+import { readCib } from '../access.js';
 import { UserShadow } from '../change/shadow.js';
+import { shownVersions } from '../change/versions.js';
+
+type Values = Readonly<Record<string, string>>;
 
 /** The parts of a resource's configuration that the form can edit. */
 export interface Configured {
+  /** Names the configuration that has these values. A host with an older release gives none, and takes no values. */
+  readonly version?: string;
   readonly agent?: string;
-  readonly parameters: Readonly<Record<string, string>>;
-  readonly meta: Readonly<Record<string, string>>;
+  readonly parameters: Values;
+  readonly meta: Values;
   readonly operations: readonly ConfiguredOperation[];
 }
 
 export interface ConfiguredOperation {
   readonly id: string;
   readonly name: string;
-  readonly options: Readonly<Record<string, string>>;
-  /** Why the form cannot replace it without a loss. */
-  readonly readOnly?: string;
-  /** With `readOnly`: the object whose text has it. */
+  readonly options: Values;
+  /** Its name in the paths of `set`. */
+  readonly scope: string;
+  /** The template or resource that it is taken from. */
   readonly owner?: string | undefined;
-  /** It comes from the template, and an operation of the resource can override it without a loss. */
-  readonly isOverridable?: boolean;
 }
 
-function operationOf(op: Element, primitive: Element): ConfiguredOperation {
-  const masked = [...op.attributes()].map(([key, value]) => [key, maskedValue(key, value, configuredSecrets())]);
-  const { id = '', name = '', ...options } = Object.fromEntries(masked);
+export interface ConfiguredProperties {
+  readonly version: string;
+  readonly values: Values;
+}
+
+const masked = (pairs: Iterable<readonly [name: string, value: string]>): Values =>
+  Object.fromEntries([...pairs].map(([name, value]) => [name, maskedValue(name, value, configuredSecrets())]));
+
+function operationOf(op: Element, all: readonly Element[], primitive: Element): ConfiguredOperation {
+  const { id = '', name = '', ...options } = masked(op.attributes());
   const owner = op.parent?.parent;
-  const isPlain = op.children.length === 0;
-  if (owner === primitive && isPlain) return { id, name, options };
-  const isInherited = owner?.name === 'template' && primitive.child('operations')?.get('id-ref') === undefined;
-  const readOnly =
-    owner === primitive
-      ? 'It has further attributes.'
-      : `It belongs to ${isInherited ? 'the template ' : ''}${owner?.id}.`;
-  // An override replaces all of the template's operations that have its name and role.
-  const hasTwin = op.parent?.elements('op').some((other) => other !== op && overrideKey(other) === overrideKey(op));
-  return { id, name, options, readOnly, owner: owner?.id, isOverridable: isInherited && isPlain && !hasTwin };
+  return { id, name, options, scope: operationName(op, all), ...(owner !== primitive && { owner: owner?.id }) };
 }
 
 const resourceIn = (cib: Element | undefined, id: string): Element | undefined =>
   [...((cib && sectionIn(cib, 'resources')?.walk()) ?? [])].find((element) => element.id === id);
 
 /** The draft's summary reports a copy that cannot be read. */
-async function draftOf(client: CibClient, user: string | undefined): Promise<Element | undefined> {
+async function draftOf(client: CibClient, user: string | undefined): Promise<Edits> {
   const shadow = await UserShadow.open(client, user).catch(ignoreCibError);
-  return shadow?.staged && (await shadow.merged()).edits.cib;
+  if (shadow) return (await shadow.merged()).edits;
+  const base = await readCib(client);
+  return { base, cib: base };
+}
+
+export async function configuredProperties(client: CibClient, user?: string): Promise<ConfiguredProperties> {
+  const draft = await draftOf(client, user);
+  const values = masked(clusterOptions(draft.cib).reachable.map(({ name, value }) => [name, value]));
+  return { version: shownVersions.keep(user, draft), values };
 }
 
 /**
- * A resource as the user's draft has it, because a form's commands go there. Otherwise it is the cluster's.
+ * A resource as the user's draft has it, because a form's edits go there. Otherwise it is the cluster's.
  * @throws CibError `ENXIO` if there is no such resource, or the user may not see it
  */
 export async function configured(client: CibClient, id: string, user?: string): Promise<Configured> {
-  const found =
-    resourceIn(await draftOf(client, user), id) ??
-    resourceIn((await client.call({ operation: 'query', section: 'configuration' })).output, id);
+  const draft = await draftOf(client, user);
+  const found = resourceIn(draft.cib, id) ?? resourceIn(draft.base, id);
   if (!found) throw new CibError('ENXIO', `resource ${id} not found`);
   const { agent, operations } = resourceView(found);
-  const masked = (kind: SetKind): Record<string, string> => {
-    const values = [...settingsOf(found, kind).values()];
-    return Object.fromEntries(values.map(([name, value]) => [name, maskedValue(name, value, configuredSecrets())]));
-  };
+  const elements = operations.map(({ element }) => element);
+  const valuesOf = (kind: SetKind): Values => masked(settingsOf(found, kind).values());
   return {
+    version: shownVersions.keep(user, draft),
     ...(agent && { agent: agentText(agent) }),
-    parameters: masked('instance_attributes'),
-    meta: masked('meta_attributes'),
-    operations: operations.map(({ element }) => operationOf(element, found)),
+    parameters: valuesOf('instance_attributes'),
+    meta: valuesOf('meta_attributes'),
+    operations: elements.map((op) => operationOf(op, elements, found)),
   };
 }

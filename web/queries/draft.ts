@@ -5,33 +5,30 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import { Configuration } from '../../lib/editing/workspace.js';
 import { type PlannedChange, planOf } from '../../shell/plan/plan.js';
-import type { Choices, DraftConflict } from '../change/conflicts.js';
 import { textOf } from '../change/plan.js';
-import { diffLinesOf } from '../change/review.js';
-import { shadowNameOf, UserShadow } from '../change/shadow.js';
+import type { Choices, DraftConflict } from '../change/request.js';
+import { isCommitting, shadowNameOf, UserShadow } from '../change/shadow.js';
+import type { DraftStep } from '../change/steps.js';
 import type { StagedView } from '../draft/shown.js';
 import { stagedView } from '../draft/staged.js';
 
 export interface DraftSummary {
   /** That of the shadow copy. */
   readonly name: string;
-  /** Empty if there is no draft. */
+  /** By object; empty if there is no draft. */
   readonly changes: readonly DraftChange[];
+  /** The user's changes, in their order. */
+  readonly steps?: readonly DraftStep[];
+  readonly isCommitting?: boolean;
   /** Why the draft cannot be committed. */
   readonly problem?: string;
   readonly conflicts?: readonly DraftConflict[];
   readonly view?: StagedView;
-  /** The warnings of the request that has led to this draft. */
-  readonly warnings?: readonly string[];
 }
 
 export interface DraftChange extends Pick<PlannedChange, 'change' | 'kind' | 'id' | 'renamedFrom'> {
-  /** The id for `drop`. It differs for a node, whose `id` is its name. */
-  readonly object: string;
   /** The groups, clones and bundles around it. */
   readonly within: readonly string[];
-  /** Its diff, as crm prints it. */
-  readonly lines: readonly string[];
 }
 
 const containersOf = (element: Element | undefined): string[] =>
@@ -56,12 +53,13 @@ export async function draftSummary(
     const changes = (await planOf(base, cib, configuredSecrets(), renames)).map((planned): DraftChange => {
       const { change, kind, id: object, name: id = object, renamedFrom } = planned;
       const within = containersOf((change === 'delete' ? before : after)?.findResource(object)?.element);
-      return { change, kind, id, object, within, lines: diffLinesOf([planned]), ...(renamedFrom && { renamedFrom }) };
+      return { change, kind, id, within, ...(renamedFrom && { renamedFrom }) };
     });
     const problem = conflicts.length > 0 && { problem: textOf(shadow.errorFor(conflicts)) };
     // The review reports a draft that the scheduler cannot read, and its changes can still be dropped.
     const view = await stagedView(edits, now).catch(ignoreCibError);
-    return { name, changes, conflicts, ...problem, ...(view && { view }) };
+    const steps = (await shadow.stepsOf(edits)).map(({ id, objects, lines }) => ({ id, objects, lines }));
+    return { name, changes, steps, conflicts, isCommitting: isCommitting(user), ...problem, ...(view && { view }) };
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     return { name, changes: [], problem: textOf(error) };

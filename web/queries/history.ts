@@ -1,13 +1,20 @@
+import { isSameConfiguration } from '../../cib/merge/configuration.js';
+import { afterHolds, holdsIn, isRemovalHold, tokenOf } from '../../cib/merge/holds.js';
+import { parseRenames } from '../../cib/merge/recorded.js';
+import { tryOrUndefined } from '../../cib/result/error.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import {
   changedIds,
   gapNotes,
+  type Journal,
   type PastChange as JournalChange,
   pastChanges,
   readJournal,
   revisionOf,
+  unheldVersionsAround,
 } from '../../lib/editing/journal.js';
+import { reportedChanges } from '../../lib/editing/objects.js';
 import { planOfPast } from '../../shell/plan/plan.js';
 import { diffLinesOf } from '../change/review.js';
 
@@ -40,13 +47,36 @@ export async function historyOf(client: LiveClient): Promise<PastChange[]> {
   const journal = await readJournal(client, { last: MAX_CHANGES, configuration: true, schema: true });
   const gaps = gapNotes(journal.entries);
   const changes: PastChange[] = [];
-  for (const change of pastChanges(journal)) {
+  const joined = new Set<string | undefined>();
+  for (const past of pastChanges({ ...journal, cib: journal.cib.clone() })) {
+    if (joined.delete(`removal-${past.entry.from.epoch}`) && !gaps.has(past.entry)) continue;
+    const ended = endedRemovals(past);
+    for (const token of ended) joined.add(token);
+    const change = ended.length > 0 ? withItsStop(journal, past) : past;
     const lines = diffLinesOf(await planOfPast(change, configuredSecrets()));
     const shown =
       lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), `… and ${lines.length - MAX_LINES} more lines`] : lines;
     changes.push({ ...pastChange(change, gaps.get(change.entry)), ...(change.objects && { lines: shown }) });
   }
   return changes;
+}
+
+/** The tokens of the holds with which a deletion or rename has stopped its resources in an earlier revision. */
+function endedRemovals({ versions }: JournalChange): (string | undefined)[] {
+  if (!versions || isSameConfiguration(afterHolds(versions.before), afterHolds(versions.after))) return [];
+  const remaining = holdsIn(versions.after).map(tokenOf);
+  return holdsIn(versions.before)
+    .filter(isRemovalHold)
+    .map(tokenOf)
+    .filter((token) => !remaining.includes(token));
+}
+
+/** The stop and the write are one change, as for its undo. */
+function withItsStop(journal: Journal, change: JournalChange): JournalChange {
+  const { entry } = change;
+  const versions = tryOrUndefined(() => unheldVersionsAround(journal, entry));
+  if (!versions) return change;
+  return { entry, versions, objects: reportedChanges(versions.before, versions.after, parseRenames(entry.renames)) };
 }
 
 const VERBS = { create: 'created', update: 'changed', delete: 'deleted' } as const;

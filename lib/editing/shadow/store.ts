@@ -15,6 +15,7 @@ import { parseDocument } from '../../../cib/xml/parse.js';
 import type { ClientEnvironment } from '../../clients/cib/client.js';
 import { besideShadow, editMarker, shadowFile } from '../../clients/cib/shadow.js';
 import { withLock } from '../../os/fs/lock.js';
+import { readIfReadable } from '../../os/fs/read.js';
 import { readText } from '../../os/fs/text.js';
 import { syncDirectory, writeDurably } from '../../os/fs/write.js';
 import { type Base, checkFormat, formatBase, isSameBase, parseBase } from './base.js';
@@ -41,6 +42,7 @@ export class ShadowStore {
   private readonly baseFile: string;
   private readonly stagedCopy: string;
   private readonly stagedBase: string;
+  private readonly stepsFile: string;
 
   constructor(
     readonly name: string,
@@ -51,6 +53,7 @@ export class ShadowStore {
     this.baseFile = beside('.base');
     this.stagedCopy = beside('.next-copy');
     this.stagedBase = beside('.next-base');
+    this.stepsFile = beside('.steps');
   }
 
   /** The store of a file named `shadow.NAME`; undefined for any other file. */
@@ -113,9 +116,25 @@ export class ShadowStore {
     }).catch(ignoreCibError);
   }
 
+  /** The web UI's record of the single changes in the copy. Other tools do not update it. */
+  readSteps(): string | undefined {
+    return readIfReadable(this.stepsFile);
+  }
+
+  writeSteps(text: string): Promise<void> {
+    return this.locked(async () => this.writeLikeCopy(this.stepsFile, text));
+  }
+
   delete(): Promise<void> {
     return this.locked(async () => {
-      for (const file of [this.file, this.stagedBase, this.stagedCopy, this.baseFile, editMarker(this.file)])
+      for (const file of [
+        this.file,
+        this.stagedBase,
+        this.stagedCopy,
+        this.baseFile,
+        this.stepsFile,
+        editMarker(this.file),
+      ])
         rmSync(file, { force: true });
     });
   }

@@ -13,6 +13,7 @@ import {
 import { isValidId, withoutIds } from '../objects/identity.js';
 import { NODE } from '../objects/kinds.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
+import type { OnForceable } from './dangling.js';
 import { existingOf } from './drafts.js';
 import { describe } from './remove.js';
 import { rename } from './rename.js';
@@ -22,6 +23,7 @@ import type { Workspace } from './workspace.js';
 /**
  * As `update`, but an object whose id alone was changed is renamed, so that references to it follow.
  * @param readOriginal reads the text as it was before the edit
+ * @param onDangling receives the references that remain in the text to the objects that it removes
  * @returns a message for each side effect
  */
 export async function revise(
@@ -29,11 +31,12 @@ export async function revise(
   readOriginal: () => Promise<readonly DraftObject[]>,
   edited: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
+  onDangling: OnForceable,
 ): Promise<readonly string[]> {
   const renaming = await detectRename(workspace, readOriginal, edited);
   let remarks: readonly string[] = [];
   workspace.edit((editor) => {
-    const outcome = reviseThrough(editor, renaming, edited, part, { isFresh: true, isExcerpt: true });
+    const outcome = reviseThrough(editor, renaming, edited, part, { isFresh: true, isExcerpt: true, onDangling });
     remarks = outcome.remarks;
     return outcome.changed;
   });

@@ -73,7 +73,7 @@ export interface UpdateOptions {
   readonly refuse?: Refuse;
   /** Called for a refused statement whose object is missing as a result, before those that may refer to it. */
   readonly onOmitted?: (draft: PlacedDraft) => void;
-  /** Without it, as in an editor, deleting a statement also deletes the other statements' references to its object. */
+  /** Without it, deleting a statement also deletes the other statements' references to its object. */
   readonly onDangling?: OnForceable;
 }
 
@@ -111,11 +111,19 @@ export function updateThrough(
   for (const [key, { kind, element }] of stated) expected.set(key, { kind, element, id: idOf(kind, element) });
   for (const object of gone) expected.delete(keyOf(object));
   const unseen = isExcerpt ? unseenAmong(editor, written, covered) : new Set<string>();
+  for (const draft of written.filter((each) =>
+    unseen.has(keyOf({ kind: each.kind, id: idOf(each.kind, each.element) })),
+  ))
+    attempt(draft, refuse, () => refuseTakeover(draft, gone));
+  throwAll(errors);
   const changed = putAll(editor, { stated, gone, retyped, unseen, remark, method, refuse, onOmitted, errors });
   const rest = gone.filter((object) => !isRemovedFirst(object) && editor.contains(object.element));
   const removeRest = (): void => removeObjects(editor, rest, remark);
   const dangling = rest.length > 0 ? referencesLostBy(removeRest, editor, [...stated.values()]) : undefined;
-  onDangling?.([...strayMonitors(written, part), ...(dangling?.errors ?? [])], dangling?.warnings);
+  const { errors: broken = [], warnings: untagged = [] } = dangling ?? {};
+  // In an editor, the user has the tag's statement at hand.
+  if (isExcerpt) onDangling?.([...strayMonitors(written, part), ...broken, ...untagged]);
+  else onDangling?.([...strayMonitors(written, part), ...broken], untagged);
   const lost = [...expected.values()].filter(({ kind, id }) => !editor.findAs(kind, id));
   const shrunk = [...editor.changed].flatMap((id) => editor.findResource(id) ?? []);
   for (const object of shrunk.filter(({ element }) => !isConstraint(element))) {
@@ -134,6 +142,14 @@ function unseenAmong(
   const keys = new Set(changing.flatMap((draft) => existingOf(editor, draft) ?? []).map(keyOf));
   for (const object of shown) keys.delete(keyOf(object));
   return keys;
+}
+
+/** The text lacks one object, and redefines another that it did not show: both would be lost. */
+function refuseTakeover({ kind, element }: DraftObject, gone: readonly ConfiguredObject[]): void {
+  const renamed = kind !== NODE && !isOptions(kind) && gone.find((object) => object.kind === kind);
+  if (!renamed) return;
+  const word = idOf(kind, element);
+  throw new CibError('EEXIST', `cannot rename ${renamed.id} to ${word}: that id is in use`, { word });
 }
 
 function refuseExisting({ kind }: DraftObject, existing: ConfiguredObject | undefined): void {

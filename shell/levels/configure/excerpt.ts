@@ -1,13 +1,16 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
+import { Comment } from '../../../cib/xml/element.js';
 import { revise } from '../../../lib/editing/edits.js';
-import { objectKey } from '../../../lib/editing/objects.js';
+import { commentsOf, objectKey, type PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
 import type { ExcerptContext } from '../../source/excerpt-context.js';
+import { storedComment } from '../../syntax/comment.js';
 import { PLAIN } from '../../syntax/paint.js';
+import { linesIn } from '../../syntax/read.js';
 import { selectShown } from './selection.js';
 import { shownStatements, shownText } from './show.js';
-import { readStatements, refuseEmpty, warnOfOrder } from './statements.js';
+import { readStatements, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
 import { xmlOf } from './xml.js';
 
 /** A part of the configuration as editable text. */
@@ -44,14 +47,29 @@ export async function excerptOf(
     },
     async take(changed) {
       const drafts = await draftsOf(secret ? await unmasked(session, workspace, selectors, changed, secret) : changed);
+      if (!xml) keepLastComments(session, drafts, changed);
       if (selectors.length === 0) refuseEmpty(session, drafts, 'the edited text');
       await warnOfOrder(session, workspace, drafts);
       // Ignore parse errors in the original text: the user may be editing the configuration to repair them.
       const readOriginal = async () => (await draftsOf(text).catch(ignoreCibError)) ?? [];
-      const remarks = await revise(workspace, readOriginal, drafts, selectShown(workspace, selectors));
+      const shown = selectShown(workspace, selectors);
+      const remarks = await revise(workspace, readOriginal, drafts, shown, unlessForced(session));
       for (const remark of remarks) session.say('info', remark);
     },
   };
+}
+
+/** A comment is stored with the statement below it. Those that have none go to the last statement. */
+function keepLastComments(session: Session, drafts: PlacedDraft[], text: string): void {
+  const lines = linesIn({ text }).map((line) => line.text);
+  const comments = lines.slice(lines.findLastIndex((line) => !line.startsWith('#')) + 1);
+  const at = drafts.findLastIndex(({ isImplied }) => !isImplied);
+  const last = drafts[at];
+  if (!last || comments.length === 0) return;
+  const { element } = last;
+  for (const comment of comments) element.insert(new Comment(storedComment(comment)), commentsOf(element).length);
+  drafts[at] = { ...last, isUnchanged: false };
+  session.say('info', 'the comment at the end now stands above the last statement');
 }
 
 /** Restores the statements that are as they were printed, so that their objects keep their XML. */

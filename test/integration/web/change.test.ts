@@ -243,6 +243,25 @@ t.test('editing a value with a masked part keeps the stored secret', async (t) =
   t.ok((await client.queryText({ operation: 'query' }))?.includes('user=x,password=s3cr,vers=3'));
 });
 
+t.test("a form's value keeps a masked part, and no answer has a new password", async (t) => {
+  const client = await cluster(t);
+  const form = (name: string, value: string): ChangeRequest => ({
+    kind: 'commands',
+    lines: [],
+    values: [{ object: 'a', scope: 'params', name, value }],
+  });
+  await apply(client, form('options', 'password=s3cr,vers=2'), true);
+  await apply(client, form('options', 'password=******,vers=3'), true);
+  t.match(await client.queryText({ operation: 'query' }), 'password=s3cr,vers=3');
+  t.match((await plan(client, form('options', 'password=*****7'), planner)).problem, /mask .* was edited/);
+  t.notMatch(JSON.stringify(await plan(client, form('passwd', 'MadeUp1'), planner)), 'MadeUp1');
+});
+
+t.test("pcs's advice to use --force comes with that alternative", async (t) => {
+  const { alternative } = await plan(await cluster(t), commands('resource create lost ocf:test:Missing'), planner);
+  t.same(alternative?.lines, ['resource create lost ocf:test:Missing --force']);
+});
+
 t.test('a preview omits the warnings that apply only to a CIB file', async (t) => {
   const lines = ['resource delete b', 'resource move-with-constraint a n1', 'constraint location a avoids n2'];
   const { problem, remarks } = await plan(await cluster(t), commands(...lines), planner);

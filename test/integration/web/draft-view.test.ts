@@ -6,9 +6,9 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { openCib } from '../../../lib/clients/cib/open.js';
-import type { Choices } from '../../../web/change/conflicts.js';
 import { stage } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
+import type { Choices } from '../../../web/change/request.js';
 import { UserShadow } from '../../../web/change/shadow.js';
 import { type StagedView, withDraft } from '../../../web/draft/shown.js';
 import { describeAgent } from '../../../web/queries/agents.js';
@@ -38,8 +38,10 @@ function setUp(t: Test) {
   return {
     shell,
     summary,
-    add: async (...lines: string[]) => stage(await open(), lines, planner),
-    drop: async (...ids: string[]) => (await shadow()).drop(ids, new Date(NOW)),
+    add: async (...lines: string[]) => stage(await open(), { lines: lines }, planner),
+    /** By its position in the list. */
+    drop: async (at: number) => (await shadow()).drop((await summary()).steps?.[at]?.id ?? '', planner),
+    steps: async () => (await summary()).steps?.map(({ objects }) => objects.join(' ')),
     resolve: async (choices: Choices) => (await shadow()).resolve(choices, new Date(NOW)),
     form: async (id: string) => configured(await open(), id),
     ids: async () => (await summary()).changes.map(({ id }) => id),
@@ -94,21 +96,53 @@ t.test('a new container has the state of its members, as that changes', async (t
   t.same((await summary()).changes.find(({ id }) => id === 'b')?.within, ['g']);
 });
 
-t.test('a change is dropped alone, or with those that depend on it', async (t) => {
-  const { add, drop, ids } = setUp(t);
-  await add('resource group add g a b', 'resource meta b priority=5', 'constraint order c then g', 'node standby n1');
-  await t.rejects(drop('g'), {
-    message: /^Cannot drop this change alone/,
-    details: [/order-c-g-mandatory.* missing g$/],
-  });
-  await drop('g', 'order-c-g-mandatory');
-  t.same(await ids(), ['n1', 'b'], "a member's own change stays");
-  await drop('n1');
+t.test('a change is dropped with its side effects, unless a later one needs it', async (t) => {
+  const { add, drop, ids, steps } = setUp(t);
+  for (const line of ['resource group add g a b', 'resource meta b priority=5', 'constraint order c then g'])
+    await add(line);
+  await t.rejects(drop(0), /later change of order-c-g-mandatory depends on it/);
+  await drop(2);
+  await drop(0);
+  t.same(await ids(), ['b'], "a member's own change stays");
   await add('resource delete a');
-  await drop('a');
+  await add('resource meta b priority=6');
+  await drop(1);
   t.same(await ids(), ['b'], 'a deleted resource returns with its constraints');
-  await drop('b');
+  await drop(0);
+  t.same(await steps(), ['b'], 'a later value stands by itself');
+  await drop(0);
   t.same(await ids(), []);
+  await t.rejects(
+    add('resource disable c').then(() => drop(1)),
+    /no longer has/,
+  );
+});
+
+t.test("the shell's edits of a draft are one change, which other drops keep", async (t) => {
+  const { shell, add, drop, steps } = setUp(t);
+  await add('resource disable c');
+  await shell.run('cib use web-ui', 'resource meta a set priority 2', 'resource meta b set priority 2');
+  await add('node standby n1');
+  t.same(await steps(), ['c', 'a b', 'n1']);
+  await drop(0);
+  t.same(await steps(), ['a b', 'n1']);
+});
+
+t.test('a drop brings back neither side of a resolved conflict', async (t) => {
+  const { shell, add, drop, summary, resolve, form, steps } = setUp(t);
+  await add('resource disable c');
+  await add('resource meta a priority=2');
+  await add('resource meta b priority=2');
+  for (const id of ['a', 'b']) await shell.run(`resource meta ${id} set priority 3`);
+  const [onA = '', onB = ''] = (await summary()).conflicts?.map(({ key }) => key) ?? [];
+  await resolve({ [onA]: 'mine', [onB]: 'theirs' });
+  await drop(0);
+  t.same(
+    [await steps(), (await form('a')).meta, (await form('b')).meta],
+    [['a'], { priority: '2' }, { priority: '3' }],
+  );
+  await drop(0);
+  t.same((await form('a')).meta, { priority: '3' });
 });
 
 t.test('conflicts leave the draft visible, and each is resolved on its own', async (t) => {
@@ -129,12 +163,13 @@ t.test('conflicts leave the draft visible, and each is resolved on its own', asy
 
 t.test('a choice does not cover a later change, and a drop resolves no other conflict', async (t) => {
   const { shell, add, summary, resolve, drop, ids } = setUp(t);
-  await add('resource meta a priority=2', 'resource disable c');
+  await add('resource meta a priority=2');
+  await add('resource disable c');
   await shell.run('resource meta a set priority 3');
   const key = (await summary()).conflicts?.[0]?.key ?? '';
   await shell.run('resource meta a set priority 4');
   await resolve({ [key]: 'mine' });
-  await drop('c');
+  await drop(1);
   t.match((await summary()).conflicts, [{ text: /theirs is 4/ }]);
   t.same(await ids(), ['a']);
 });

@@ -6,7 +6,7 @@ import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { openCib } from '../../../lib/clients/cib/open.js';
 import { applyChange, plan, stage } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
-import { discardShadow } from '../../../web/change/shadow.js';
+import { discardShadow, whileCommitting } from '../../../web/change/shadow.js';
 import { draftSummary } from '../../../web/queries/draft.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { clusterOf, location, NOW } from '../../harness/histories.js';
@@ -37,9 +37,12 @@ async function setUp(t: Test) {
 t.test('staged changes build on each other, and are committed as one', async (t) => {
   const { open, ids, stored, shadow } = await setUp(t);
   const client = await open();
-  await stage(client, ['resource group add g b'], planner);
-  await stage(client, ['constraint order a then g'], planner);
-  await t.rejects(stage(client, ['resource meta a priority=9', 'resource disable nosuch'], planner), /nosuch/);
+  await stage(client, { lines: ['resource group add g b'] }, planner);
+  await stage(client, { lines: ['constraint order a then g'] }, planner);
+  await t.rejects(
+    stage(client, { lines: ['resource meta a priority=9', 'resource disable nosuch'] }, planner),
+    /nosuch/,
+  );
   t.same(await ids(), ['g', 'order-a-g-mandatory']);
   t.same(await ids('ann'), [], "another user's draft is separate");
   t.equal(stored(), CIB, 'the cluster is unchanged');
@@ -54,7 +57,7 @@ t.test('staged changes build on each other, and are committed as one', async (t)
 
 t.test('the shell continues a draft, and only what was reviewed is committed', async (t) => {
   const { shell, open, ids, stored } = await setUp(t);
-  await stage(await open(), ['resource meta a priority=2'], planner);
+  await stage(await open(), { lines: ['resource meta a priority=2'] }, planner);
   const { digest } = await plan(await open(), DRAFT, planner);
   for (const line of ['cib use web-ui', 'resource meta b set priority 3']) await shell.run(line);
   t.same(await ids(), ['a', 'b']);
@@ -68,7 +71,7 @@ t.test('the shell continues a draft, and only what was reviewed is committed', a
 
 t.test('a draft in conflict says so, and can be discarded', async (t) => {
   const { shell, open, ids } = await setUp(t);
-  await stage(await open(), ['resource meta a priority=2'], planner);
+  await stage(await open(), { lines: ['resource meta a priority=2'] }, planner);
   await shell.run('resource meta a set priority 3');
   t.match((await draftSummary(await open(), undefined, NOW)).problem, /conflict.*priority.*crm cib rebase web-ui/s);
   t.match((await plan(await open(), DRAFT, planner)).problem, /conflict/);
@@ -76,11 +79,22 @@ t.test('a draft in conflict says so, and can be discarded', async (t) => {
   t.same(await ids(), []);
 });
 
+t.test('a draft that is being committed is neither discarded nor continued', async (t) => {
+  const { open, ids } = await setUp(t);
+  await stage(await open(), { lines: ['resource disable a'] }, planner);
+  await whileCommitting(undefined, async () => {
+    t.ok((await draftSummary(await open(), undefined, NOW)).isCommitting);
+    await t.rejects(discardShadow(undefined), /being committed/);
+    await t.rejects(stage(await open(), { lines: ['resource disable b'] }, planner), /being committed/);
+  });
+  t.same(await ids(), ['a']);
+});
+
 t.test('a draft changes no ACL without the permission to grant', async (t) => {
   const { open } = await setUp(t);
   const writer = { ...planner, mayGrant: false };
-  await t.rejects(stage(await open(), ['acl enable'], writer), /grant permission/);
-  await stage(await open(), ['acl enable'], planner);
+  await t.rejects(stage(await open(), { lines: ['acl enable'] }, writer), /grant permission/);
+  await stage(await open(), { lines: ['acl enable'] }, planner);
   const { digest } = await plan(await open(), DRAFT, planner);
   await t.rejects(applyChange(await open(), DRAFT, { digest, force: true }, writer), /grant permission/);
 });

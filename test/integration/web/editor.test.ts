@@ -8,9 +8,10 @@ import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { openCib } from '../../../lib/clients/cib/open.js';
 import { applyChange, plan, stage } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
+import { Versions } from '../../../web/change/versions.js';
 import { type Author, Editors } from '../../../web/editor/editors.js';
 import { STATEMENTS } from '../../../web/editor/language.js';
-import type { EditedText } from '../../../web/editor/messages.js';
+import type { EditedText, Saved } from '../../../web/editor/messages.js';
 import { cibWith } from '../../harness/cib.js';
 import { NOW } from '../../harness/histories.js';
 import { bench } from '../../shell/harness.js';
@@ -78,6 +79,9 @@ function replaced(opened: EditedText, from: string | RegExp, to: string): Edited
   return { ...opened, text };
 }
 
+const choosing = (asked: Saved, side: string) =>
+  Object.fromEntries((asked.kind === 'conflict' ? asked.conflicts : []).map(({ key }) => [key, side]));
+
 t.test('an edit changes only what it names, and masks keep their values', async (t) => {
   const { open, save, commit, stored } = await setUp(t);
   for (const [id, from, to] of [
@@ -114,7 +118,7 @@ t.test('saving keeps what a colleague and the forms have changed since the text 
   const { open, save, commit, stored, crm, connect } = await setUp(t);
   const opened = await open();
   await crm('set db.params.password rotated-secret', 'location later web 10: n2', 'delete web-home');
-  await stage(await connect(), ['resource meta web priority=7'], planner);
+  await stage(await connect(), { lines: ['resource meta web priority=7'] }, planner);
   t.match(await save(replaced(opened, 'port=5432', 'port=1')), { kind: 'saved' });
   await commit();
   for (const kept of ['value="1"', 'rotated-secret', 'id="later"', 'value="7"']) t.match(stored(), kept);
@@ -129,13 +133,52 @@ for (const [prefer, port] of [
     const { open, save, commit, stored, crm, hasDraft } = await setUp(t);
     const edited = replaced(replaced(await open(), 'port=5432', 'port=1'), 'priority=1', 'priority=9');
     await crm('set db.params.port 2');
-    t.match(await save(edited), { kind: 'conflict', conflicts: [/port/] });
+    const asked = await save(edited);
+    t.match(asked, { kind: 'conflict', conflicts: [{ text: /port/ }] });
     t.notOk(hasDraft());
-    t.match(await save({ ...edited, prefer }), { kind: 'saved' });
+    t.match(await save({ ...edited, choices: choosing(asked, prefer) }), { kind: 'saved' });
     await commit();
     t.match(stored(), new RegExp(`name="priority" value="9".*name="port" value="${port}"`, 's'));
   });
 }
+
+t.test('a choice does not decide a later conflict', async (t) => {
+  const { open, save, crm } = await setUp(t);
+  const edited = replaced(await open('db'), 'port=5432', 'port=1 key=mine');
+  await crm('set db.params.port 2');
+  const choices = choosing(await save(edited), 'mine');
+  await crm('set db.params.key theirs');
+  t.match(await save({ ...edited, choices }), { conflicts: { length: 1, 0: { text: /key/ } } });
+});
+
+t.test('a text that would lose an object is marked and refused', async (t) => {
+  const { open, save, crm, editors, author, hasDraft } = await setUp(t);
+  await crm('--force primitive lone ocf:test:Web', '--force primitive tagged ocf:test:Web', 'tag apps tagged web');
+  for (const [id, from, to, error] of [
+    ['web', /primitive web(.*)priority=1/s, 'primitive www$1priority=2', /resource web which doesn't exist/],
+    [undefined, /primitive web(.*)priority=1/s, 'primitive www$1priority=2', /resource web which doesn't exist/],
+    [undefined, /primitive disk.*\n(\s.*\n)*/, '', /disk/],
+    [undefined, /primitive tagged.*\n/, '', /tagged/],
+    ['lone', 'primitive lone', 'primitive web', /cannot rename lone to web/],
+    ['lone', 'primitive lone', 'primitive store', /store/],
+    [undefined, /.*/s, '', /no statements$/],
+  ] as const) {
+    const edited = replaced(await open(id), from, to);
+    t.match(await save(edited), { kind: 'invalid', errors: [{ text: error }] }, `${error}`);
+    const { findings } = await editors.marksOf(await author(), edited);
+    t.ok(
+      findings.some(({ severity }) => severity === 'error'),
+      `${error}`,
+    );
+  }
+  t.notOk(hasDraft());
+});
+
+t.test('a comment on the last line is kept', async (t) => {
+  const { open, save } = await setUp(t);
+  await save(replaced(await open('web'), /$/, '# ask Ann first'));
+  t.match((await open('web')).text, '# ask Ann first');
+});
 
 t.test('a refused text changes nothing', async (t) => {
   const { open, save, hasDraft, author } = await setUp(t);
@@ -149,7 +192,7 @@ t.test('a refused text changes nothing', async (t) => {
   await t.rejects(save(replaced(opened, '5432', '1'), { user: 'ann' }), { code: 'ESTALE' }, "another user's text");
   t.notOk(hasDraft());
   t.match(
-    await new Editors().save(await author(), replaced(opened, '5432', '1')),
+    await new Editors(new Versions()).save(await author(), replaced(opened, '5432', '1')),
     { kind: 'saved' },
     'after a restart',
   );
@@ -207,7 +250,7 @@ t.test('an object with a mask keeps its XML if its text is unchanged', async (t)
 t.test("a colleague's open editor does not push out a text", async (t) => {
   const { open, save, crm, editors, author } = await setUp(t);
   const edited = replaced(await open(), 'port=5432', 'port=1');
-  for (let limit = 1; limit <= 40; limit++) {
+  for (let limit = 1; limit <= 70; limit++) {
     await crm(`property batch-limit=${limit}`);
     await editors.open(await author({ user: 'ann' }), undefined);
   }

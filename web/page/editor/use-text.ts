@@ -1,7 +1,7 @@
 /** The state of an opened text: its edits, its marks and its saving. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { EditedText, Marks, OpenedText, Saved } from '../../editor/messages.js';
-import { get, post } from '../request.js';
+import { get, post, postChange, UnknownResult } from '../request.js';
 
 const CHECK_DELAY_MS = 200;
 const RETRY_DELAY_MS = 3000;
@@ -19,6 +19,8 @@ addEventListener('beforeunload', (event) => unsaved.size > 0 && event.preventDef
 const queryOf = (values: Readonly<Record<string, string | undefined>>): URLSearchParams =>
   new URLSearchParams(Object.entries(values).filter((pair): pair is [string, string] => pair[1] !== undefined));
 
+export type SaveResult = Saved | { readonly kind: 'unknown'; readonly text: string };
+
 export interface TextState {
   /** Undefined until the text has arrived. */
   readonly edited: EditedText | undefined;
@@ -30,7 +32,7 @@ export interface TextState {
   change(text: string): void;
   /** Drops the edits, and opens the present configuration. */
   revert(): void;
-  save(prefer?: EditedText['prefer']): Promise<Saved>;
+  save(choices?: EditedText['choices']): Promise<SaveResult>;
 }
 
 /**
@@ -75,10 +77,13 @@ export function useText(key: string, id: string | undefined, triggers: readonly 
       setBuffer(changed);
     },
     revert,
-    async save(prefer) {
+    async save(choices) {
       setSaving(true);
-      const saved = await post<Saved>('text_save', { ...edited, prefer }).catch(
-        ({ message: text }: Error): Saved => ({ kind: 'invalid', errors: [{ text }] }),
+      const saved = await postChange<Saved>('text_save', { ...edited, choices }).catch(
+        (error: Error): SaveResult =>
+          error instanceof UnknownResult
+            ? { kind: 'unknown', text: error.message }
+            : { kind: 'invalid', errors: [{ text: error.message }] },
       );
       if (saved.kind !== 'saved') setSaving(false);
       else if (saved.successor === undefined) revert();

@@ -1,8 +1,9 @@
 import './editor.css';
 import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { EditedText, Saved, Suggestion } from '../../editor/messages.js';
+import type { EditedText, Suggestion } from '../../editor/messages.js';
 import type { DraftSummary } from '../../queries/draft.js';
 import { Changes } from '../change.js';
+import { Conflicts } from '../conflicts.js';
 import { Drafts, isOpen } from '../draft.js';
 import { address, get, post } from '../request.js';
 import { useMay } from '../rights.js';
@@ -10,7 +11,7 @@ import { linkTo } from '../route.js';
 import type { TextEditor } from './codemirror.js';
 import { Guide } from './guide.js';
 import { TextArea } from './text-area.js';
-import { type TextState, useCheck, useText } from './use-text.js';
+import { type SaveResult, type TextState, useCheck, useText } from './use-text.js';
 
 interface Props {
   /** The object to edit, with its members and constraints; without it, the whole configuration. */
@@ -30,7 +31,7 @@ export function Configuration({ id, revision }: Props) {
   return <Editing key={key} name={key} id={id} revision={revision} result={result} />;
 }
 
-function Editing({ name, id, revision, result }: Props & { readonly name: string; readonly result: SaveResult }) {
+function Editing({ name, id, revision, result }: Props & { readonly name: string; readonly result: LastResult }) {
   const state = useText(name, id, [useContext(Drafts).summary, revision]);
   const { edited, failure } = state;
   const checked = useCheck(state);
@@ -90,17 +91,17 @@ function Editing({ name, id, revision, result }: Props & { readonly name: string
 interface Intent {
   /** The draft's plan opens after saving. */
   readonly reviews?: boolean;
-  readonly prefer?: EditedText['prefer'];
+  readonly choices?: EditedText['choices'];
 }
 
 interface LastSave {
   /** The object whose text shows it. */
   readonly id: string | undefined;
-  readonly saved: Saved;
+  readonly saved: SaveResult;
   readonly intent: Intent;
 }
 
-interface SaveResult {
+interface LastResult {
   readonly last: LastSave | undefined;
   setLast(last: LastSave | undefined): void;
 }
@@ -111,7 +112,7 @@ interface Saving {
   dismiss(): void;
 }
 
-function useSaving(state: TextState, { last, setLast }: SaveResult, showLine: (line: number) => void): Saving {
+function useSaving(state: TextState, { last, setLast }: LastResult, showLine: (line: number) => void): Saving {
   const draft = useContext(Drafts);
   const propose = useContext(Changes);
   return {
@@ -119,7 +120,7 @@ function useSaving(state: TextState, { last, setLast }: SaveResult, showLine: (l
     dismiss: () => setLast(undefined),
     async save(intent) {
       if (state.isSaving || !state.isEdited) return;
-      const saved = await state.save(intent.prefer);
+      const saved = await state.save(intent.choices);
       const successor = saved.kind === 'saved' ? saved.successor : undefined;
       setLast({ id: (successor ?? state.edited?.id) || undefined, saved, intent });
       const line = saved.kind === 'invalid' ? saved.errors[0]?.line : undefined;
@@ -173,6 +174,12 @@ function Result({ saving: { last, save } }: { readonly saving: Saving }) {
         {saved.remarks.join('\n')}
       </p>
     );
+  if (saved.kind === 'unknown')
+    return (
+      <p class="note critical" role="alert">
+        {saved.text}
+      </p>
+    );
   if (saved.kind === 'invalid') {
     const lines = saved.errors.map(({ text, line }) => (line === undefined ? text : `Line ${line + 1}: ${text}`));
     return (
@@ -182,17 +189,14 @@ function Result({ saving: { last, save } }: { readonly saving: Saving }) {
     );
   }
   return (
-    <div class="note critical" role="alert">
-      <p class="lines">
+    <div role="alert">
+      <p class="note critical">
         <b>Not saved: the same settings have changed since this text was opened.</b>
-        {`\n${saved.conflicts.join('\n')}`}
       </p>
-      <button type="button" onClick={() => save({ ...intent, prefer: 'mine' })}>
-        Keep mine
-      </button>{' '}
-      <button type="button" onClick={() => save({ ...intent, prefer: 'theirs' })}>
-        Take theirs
-      </button>
+      <Conflicts
+        conflicts={saved.conflicts}
+        choose={(choices) => save({ ...intent, choices: { ...intent.choices, ...choices } })}
+      />
     </div>
   );
 }

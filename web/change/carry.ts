@@ -1,0 +1,35 @@
+/** Carries an edit from the configuration that it was made on to a later one. */
+import { chainRenames, invertRenames, type Renames } from '../../cib/merge/recorded.js';
+import type { Element } from '../../cib/xml/element.js';
+import { mergeConfigurations, type Resolution } from '../../lib/editing/workspace.js';
+import type { ValueEdit } from './request.js';
+
+/** A draft at one moment. */
+export interface Snapshot {
+  readonly cib: Element;
+  /** Since the draft's base. */
+  readonly renames?: Renames | undefined;
+  /** The edit of a form that has led to it. */
+  readonly value?: ValueEdit | undefined;
+}
+
+/** @param inCluster those between the bases of the two */
+export const renamesBetween = (from: Snapshot, to: Snapshot, inCluster: Renames = []): Renames =>
+  chainRenames([invertRenames(from.renames ?? []), inCluster, to.renames ?? []]);
+
+/**
+ * `onto`, with the edit that leads from `before` to `after`.
+ * @param inCluster the renames between the bases of `before` and `onto`
+ * @throws MergeConflict
+ */
+export async function carried(
+  [before, after]: readonly [Snapshot, Snapshot],
+  onto: Snapshot,
+  resolution: Resolution,
+  inCluster?: Renames,
+): Promise<Snapshot> {
+  const edit = { base: before.cib, cib: after.cib, renames: renamesBetween(before, after) };
+  const theirs = { cib: onto.cib, renames: renamesBetween(before, onto, inCluster) };
+  const { cib, renames } = await mergeConfigurations(edit, theirs, resolution);
+  return { cib, renames: chainRenames([onto.renames ?? [], renames]), value: after.value };
+}

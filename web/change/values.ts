@@ -1,0 +1,43 @@
+/** Makes the edits of a form as the shell's `set` and `unset` do. */
+import { HIDDEN, MASK, secretParts } from '../../cib/options/secrets.js';
+import { CibError } from '../../cib/result/error.js';
+import { Element } from '../../cib/xml/element.js';
+import { restoreSecrets } from '../../lib/editing/edits.js';
+import { Workspace } from '../../lib/editing/workspace.js';
+import { stage } from '../../shell/levels/configure/paths/stage.js';
+import { pathOfValue, type ValueEdit } from './request.js';
+import type { Requester } from './review.js';
+import { editorSession } from './session.js';
+
+/** A form shows a value such as a URL with a mask in the place of its password. */
+function unmasked(workspace: Workspace, { object, scope, name }: ValueEdit, value: string): string {
+  const parts = secretParts(name, value).map(({ text }) => text);
+  if (parts.some((text) => text.includes('***') && !MASK.test(text)))
+    throw new CibError(
+      'EINVAL',
+      `${name}: the mask ${HIDDEN} was edited; leave it as it is, or type the whole password`,
+    );
+  if (!parts.some((text) => MASK.test(text))) return value;
+  const pair = new Element('nvpair', { name, value });
+  const set = new Element(scope === 'meta' ? 'meta_attributes' : 'instance_attributes', {}, [pair]);
+  restoreSecrets(workspace, new Element('primitive', { id: object }, [set]));
+  return pair.get('value') ?? value;
+}
+
+/**
+ * @param remarks receives the command's messages
+ * @throws CibError
+ */
+export async function withValue(
+  cib: Element,
+  edit: ValueEdit,
+  requester: Requester,
+  remarks: string[] = [],
+): Promise<Element> {
+  const workspace = new Workspace(cib);
+  const path = pathOfValue(edit);
+  const assignment =
+    edit.value === undefined ? ([path] as const) : ([path, unmasked(workspace, edit, edit.value)] as const);
+  await stage(editorSession(requester, remarks, workspace), workspace, { selectors: [], assignments: [assignment] });
+  return workspace.cib;
+}
