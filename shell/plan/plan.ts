@@ -1,10 +1,18 @@
 import { parseRenames, type Renames } from '../../cib/merge/recorded.js';
 import { groupBy } from '../../cib/order/lists.js';
+import { sectionEntries } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { PastChange } from '../../lib/editing/journal.js';
-import { type ConfiguredObject, type ObjectChange, objectKey } from '../../lib/editing/objects.js';
+import {
+  type ConfiguredObject,
+  FENCING_TOPOLOGY,
+  type ObjectChange,
+  type ObjectKind,
+  objectKey,
+} from '../../lib/editing/objects.js';
 import { Diff, secretChangeText } from '../../lib/editing/transaction.js';
 import { list, maybe, object, oneOf, text, type ValueOf } from '../../lib/shape/shape.js';
+import { targetOf } from '../syntax/kinds/fencing_topology.js';
 import { type Paint, PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { sameOrder } from './children.js';
@@ -96,7 +104,7 @@ export async function changesIn(diff: Diff): Promise<PlannedChange[]> {
     ...(element.name === 'node' && { name: element.get('uname') ?? id }),
     ...(previous === undefined ? {} : { before: previous }),
     ...(next === undefined ? {} : { after: next }),
-    lines: [...changedLines(linesOf(previous), linesOf(next)), ...masked],
+    lines: [...changedLines(...comparedLines(kind, [before, previous], [after, next])), ...masked],
   });
   return [
     ...deleted.map((object) => planned(object, old.text(object), undefined)),
@@ -142,6 +150,22 @@ function renamesAmong(
       return former && !known.has(objectKey(object)) ? [[objectKey(object), former]] : [];
     }),
   );
+}
+
+type Printed = readonly [cib: Element, text: string | undefined];
+
+/** crm syntax cannot skip a fencing level's number, so such a topology is compared level by level, and not as XML. */
+function comparedLines(kind: ObjectKind, ...[before, after]: [Printed, Printed]): [string[], string[]] {
+  const isXmlTopology = kind === FENCING_TOPOLOGY && [before, after].some(([, text]) => text?.startsWith('xml'));
+  const levelsIn = (cib: Element): string[] =>
+    sectionEntries(cib, 'fencing-topology', 'fencing-level').map(
+      (level) => `\t${targetOf(level)} ${level.get('devices')} (level ${level.get('index')})`,
+    );
+  const read = ([cib, text]: Printed): string[] =>
+    isXmlTopology && text !== undefined ? [kind.name, ...levelsIn(cib)] : linesOf(text);
+  const lines: [string[], string[]] = [read(before), read(after)];
+  // Only the XML shows a change of an id or a comment.
+  return lines[0].join() === lines[1].join() ? [linesOf(before[1]), linesOf(after[1])] : lines;
 }
 
 /** Split into lines without continuation backslashes, which would make unchanged lines differ. */

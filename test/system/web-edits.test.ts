@@ -80,6 +80,7 @@ t.test('edits', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) =>
     await enter('timeout', '60s');
     await must('pcs resource update site op monitor interval=12s timeout=90s on-fail=block');
     await button(dialog, 'Add to draft').click();
+    await button(dialog, 'Keep mine').waitFor();
     t.match(await dialog.getByRole('listitem').allInnerTexts(), { length: 1, 0: /timeout: was 20s, mine is 60s/ });
     await photograph('conflict');
     await button(dialog, 'Keep mine').click();
@@ -103,8 +104,11 @@ t.test('edits', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) =>
     await settings('site');
     t.equal(await field('passwd').inputValue(), '');
     await field('fake').fill('two');
+    const reloaded = page.waitForResponse(
+      async (reply) => /configured/.test(reply.url()) && /op_sleep/.test(await reply.text()),
+    );
     await must('crm resource param site set op_sleep 0');
-    await page.waitForResponse(/configured/, { timeout: 5000 }).catch(() => {});
+    await reloaded;
     await photograph('form');
     await field('fake').press('Enter');
     await press('Apply');
@@ -162,7 +166,7 @@ t.test('edits', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) =>
     await form.getByLabel('Level').selectOption('2');
     await form.getByLabel('power').check();
     await button(form, 'Add level').click();
-    t.notMatch(await dialog.locator('.diff').innerText(), '<');
+    t.match(await dialog.locator('.diff').innerText(), 'node1: power (level 2)');
     await press('Add to draft');
     await page.getByRole('region', { name: 'Levels' }).locator('.staged-create').waitFor();
     await form.getByLabel('power').uncheck();
