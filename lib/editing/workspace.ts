@@ -20,6 +20,7 @@ export {
   Conflicting,
   conflictHeadline,
   conflictText,
+  MergeConflict,
   valueText,
   withAuthor,
 } from './workspace/merge-conflict.js';

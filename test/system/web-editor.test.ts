@@ -132,6 +132,7 @@ t.test('the editor', { skip: !CHROMIUM && 'chromium is not installed' }, async (
     await crm('primitive spare ocf:metronome:Dummy');
     await open('spare', 'spare');
     await content.press('Control+a');
+    await content.press('Backspace');
     await page.keyboard.insertText('location figures-home figures 5: node1\n# why');
     await press('Save to draft');
     await page.getByRole('heading', { name: 'Configuration', exact: true }).waitFor();

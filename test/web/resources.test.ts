@@ -4,7 +4,7 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configured } from '../../web/queries/configured.js';
 
 const formOf = (resources: string) => {
-  const output = parseXml(`<cib><configuration><resources>${resources}</resources></configuration></cib>`);
+  const output = parseXml(`<cib epoch="1"><configuration><resources>${resources}</resources></configuration></cib>`);
   return configured({ call: async () => ({ output }) } as unknown as CibClient, 'r');
 };
 

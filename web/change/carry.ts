@@ -5,16 +5,16 @@ import { mergeConfigurations, type Resolution } from '../../lib/editing/workspac
 import type { ValueEdit } from './request.js';
 
 /** A draft at one moment. */
-export interface Snapshot {
+export interface DraftVersion {
   readonly cib: Element;
   /** Since the draft's base. */
   readonly renames?: Renames | undefined;
-  /** The edit of a form that has led to it. */
-  readonly value?: ValueEdit | undefined;
+  /** The value of a form, or the lines of pcs, that have led to it. */
+  readonly origin?: ValueEdit | readonly string[] | undefined;
 }
 
 /** @param inCluster those between the bases of the two */
-export const renamesBetween = (from: Snapshot, to: Snapshot, inCluster: Renames = []): Renames =>
+export const renamesBetween = (from: DraftVersion, to: DraftVersion, inCluster: Renames = []): Renames =>
   chainRenames([invertRenames(from.renames ?? []), inCluster, to.renames ?? []]);
 
 /**
@@ -23,13 +23,13 @@ export const renamesBetween = (from: Snapshot, to: Snapshot, inCluster: Renames 
  * @throws MergeConflict
  */
 export async function carried(
-  [before, after]: readonly [Snapshot, Snapshot],
-  onto: Snapshot,
+  [before, after]: readonly [DraftVersion, DraftVersion],
+  onto: DraftVersion,
   resolution: Resolution,
   inCluster?: Renames,
-): Promise<Snapshot> {
+): Promise<DraftVersion> {
   const edit = { base: before.cib, cib: after.cib, renames: renamesBetween(before, after) };
   const theirs = { cib: onto.cib, renames: renamesBetween(before, onto, inCluster) };
   const { cib, renames } = await mergeConfigurations(edit, theirs, resolution);
-  return { cib, renames: chainRenames([onto.renames ?? [], renames]), value: after.value };
+  return { cib, renames: chainRenames([onto.renames ?? [], renames]), origin: after.origin };
 }

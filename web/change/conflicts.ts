@@ -16,7 +16,7 @@ import {
   type Edits,
   theirsFor,
 } from '../../lib/editing/workspace.js';
-import { carried, type Snapshot } from './carry.js';
+import { carried, type DraftVersion } from './carry.js';
 import type { Choices, DraftConflict } from './request.js';
 import { digestOf } from './review.js';
 
@@ -102,18 +102,18 @@ export class NeedsChoices extends Conflicting {
 export async function continued(
   client: CibClient,
   shown: Edits,
-  edited: readonly Snapshot[],
+  edited: readonly DraftVersion[],
   draft: Edits,
   choices: Choices = {},
-): Promise<Snapshot[]> {
+): Promise<DraftVersion[]> {
   const { renames } = await theirsFor(client, { base: shown.base, cib: shown.base }, draft.base);
   const questions = new Questions(draft.base, choices);
-  const snapshots: Snapshot[] = [];
+  const versions: DraftVersion[] = [];
   for (const after of edited) {
     const next = await carried([shown, after], draft, questions.resolve, renames);
-    snapshots.push({ ...next, cib: withStatus(next.cib, draft.base.child('status')) });
+    versions.push({ ...next, cib: withStatus(next.cib, draft.base.child('status')) });
   }
   const conflicts = await questions.unanswered(client, shown.base);
   if (conflicts.length > 0) throw new NeedsChoices(conflicts);
-  return snapshots;
+  return versions;
 }

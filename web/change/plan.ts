@@ -13,7 +13,7 @@ import { shellLine } from '../../lib/os/processes/shell-line.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import { scanWords } from '../../shell/grammar/words.js';
 import { readCib } from '../access.js';
-import type { Snapshot } from './carry.js';
+import type { DraftVersion } from './carry.js';
 import { editedBy, NeedsForce } from './commands.js';
 import { continued, NeedsChoices } from './conflicts.js';
 import { refuseAclChanges } from './grant.js';
@@ -107,9 +107,9 @@ export async function plan(client: LiveClient, given: ChangeRequest, planner: Pl
 export async function stage(client: LiveClient, edit: Edit, planner: Planner): Promise<void> {
   const shadow = await UserShadow.open(client, planner.user);
   const draft = await shadow.rebased();
-  const { snapshots } = await runEdit(client, draft, { ...edit, kind: 'draft' }, planner);
-  if (!planner.mayGrant) refuseAclChanges({ ...draft, ...snapshots.at(-1) });
-  await shadow.add(draft, snapshots, new Date(planner.now()));
+  const { versions } = await runEdit(client, draft, { ...edit, kind: 'draft' }, planner);
+  if (!planner.mayGrant) refuseAclChanges({ ...draft, ...versions.at(-1) });
+  await shadow.add(draft, versions, new Date(planner.now()));
 }
 
 /**
@@ -224,8 +224,8 @@ async function draftOf(
     request.kind === 'draft'
       ? await (shadow ?? (await UserShadow.open(client, user))).rebased()
       : unedited(await readCib(client));
-  const { snapshots, remarks } = await runEdit(client, earlier, request, requester);
-  const { cib, renames } = snapshots.at(-1) ?? earlier;
+  const { versions, remarks } = await runEdit(client, earlier, request, requester);
+  const { cib, renames } = versions.at(-1) ?? earlier;
   const edits = { ...earlier, cib, renames };
   return {
     commands: commandsOf(request, user),
@@ -248,17 +248,17 @@ async function runEdit(
   present: Edits,
   { kind, lines, values = [], version, choices }: EditRequest,
   requester: Requester,
-): Promise<{ snapshots: Snapshot[]; remarks: string[] }> {
+): Promise<{ versions: DraftVersion[]; remarks: string[] }> {
   const found = version === undefined ? present : await shownVersions.find(client, requester.user, version);
   const shown = kind === 'draft' ? found : unedited(found.base);
   const start = found === present ? shown.cib : withStatus(shown.cib, present.base.child('status'));
   let { cib, remarks } = await editedBy(lines, start, requester.now);
-  const edited: Snapshot[] = lines.length > 0 ? [{ cib, renames: shown.renames }] : [];
+  const edited: DraftVersion[] = lines.length > 0 ? [{ cib, renames: shown.renames, origin: lines }] : [];
   for (const value of values) {
     cib = await (await import('./values.js')).withValue(cib, value, requester, remarks);
-    edited.push({ cib, renames: shown.renames, value });
+    edited.push({ cib, renames: shown.renames, origin: value });
   }
-  return { snapshots: await continued(client, shown, edited, present, choices), remarks };
+  return { versions: await continued(client, shown, edited, present, choices), remarks };
 }
 
 /** The shell's advice to use force, which the page does not have for these refusals. */

@@ -8,7 +8,7 @@ import { withStatus } from '../../lib/editing/impact.js';
 import { Branch, createShadow, type Shadow, ShadowStore } from '../../lib/editing/shadow.js';
 import { Conflicting, type Edits } from '../../lib/editing/workspace.js';
 import { readCib } from '../access.js';
-import type { Snapshot } from './carry.js';
+import type { DraftVersion } from './carry.js';
 import { conflictLine, isRestricted, mergeDraft } from './conflicts.js';
 import type { Choices, DraftConflict } from './request.js';
 import { digestOf, type Requester } from './review.js';
@@ -107,11 +107,11 @@ export class UserShadow {
   /**
    * Adds changes.
    * @param draft as `rebased` has given it
-   * @param snapshots the draft after each change
+   * @param versions the draft after each change
    */
-  async add(draft: Edits, snapshots: readonly Snapshot[], now: Date): Promise<void> {
-    const steps = [...(await this.stepsOf(draft)), ...(await stepsFrom(draft, snapshots))];
-    await this.write({ ...draft, ...snapshots.at(-1) }, steps, now);
+  async add(draft: Edits, versions: readonly DraftVersion[], now: Date): Promise<void> {
+    const steps = [...(await this.stepsOf(draft)), ...(await stepsFrom(draft, versions))];
+    await this.write({ ...draft, ...versions.at(-1) }, steps, now);
   }
 
   /**

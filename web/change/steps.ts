@@ -6,12 +6,14 @@ import { randomUUID } from 'node:crypto';
 import { isSameConfiguration } from '../../cib/merge/configuration.js';
 import type { Conflict, Side } from '../../cib/merge/conflict.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
-import { Conflicting, type Edits, mergeConfigurations, theirsFor } from '../../lib/editing/workspace.js';
+import { type Edits, MergeConflict, mergeConfigurations, theirsFor } from '../../lib/editing/workspace.js';
 import { tryParseJson } from '../../lib/os/json.js';
 import { planOf } from '../../shell/plan/plan.js';
-import { carried, renamesBetween, type Snapshot } from './carry.js';
+import { carried, type DraftVersion, renamesBetween } from './carry.js';
+import { editedBy } from './commands.js';
 import { packed, unpacked } from './packed.js';
 import { contentsOf, diffLinesOf, digestOf, type Requester } from './review.js';
 
@@ -25,7 +27,7 @@ export interface DraftStep {
   readonly lines: readonly string[];
 }
 
-export interface Step extends DraftStep, Omit<Snapshot, 'cib'> {
+export interface Step extends DraftStep, Omit<DraftVersion, 'cib'> {
   readonly packedCib: string;
 }
 
@@ -55,25 +57,25 @@ export function parseRecord(text: string | undefined, created: string): StepReco
   return record?.format === FORMAT && record.created === created ? (record as StepRecord) : undefined;
 }
 
-type Named = Snapshot & { readonly id?: string };
+type Named = DraftVersion & { readonly id?: string };
 
-const snapshotOf = ({ id, packedCib, renames, value }: Step): Named => ({
+const versionOf = ({ id, packedCib, renames, origin }: Step): Named => ({
   id,
   cib: unpacked(packedCib),
   renames,
-  value,
+  origin,
 });
 
-/** A snapshot that changes nothing is no step. */
-export async function stepsFrom(start: Snapshot, snapshots: readonly Named[]): Promise<Step[]> {
+/** A version that changes nothing is no step. */
+export async function stepsFrom(start: DraftVersion, versions: readonly Named[]): Promise<Step[]> {
   const steps: Step[] = [];
   let before = start;
-  for (const after of snapshots) {
-    const { id = randomUUID(), cib, renames, value } = after;
+  for (const after of versions) {
+    const { id = randomUUID(), cib, renames, origin } = after;
     const changes = await planOf(before.cib, cib, configuredSecrets(), renamesBetween(before, after));
     if (changes.length === 0) continue;
     const objects = changes.map((change) => change.name ?? change.id);
-    steps.push({ id, objects, lines: diffLinesOf(changes), packedCib: packed(cib), renames, value });
+    steps.push({ id, objects, lines: diffLinesOf(changes), packedCib: packed(cib), renames, origin });
     before = after;
   }
   return steps;
@@ -84,16 +86,16 @@ const placeOf = ({ path, attribute }: Conflict): string => `${path} ${attribute}
 /** Moves the recorded steps to the draft's base. Where they conflict with it, they take the side that the draft has. */
 async function rebased(client: CibClient, record: StepRecord, draft: Edits): Promise<Named[]> {
   const base = unpacked(record.packedBase);
-  const snapshots = record.steps.map(snapshotOf);
-  if (isSameConfiguration(base, draft.base)) return snapshots;
+  const versions = record.steps.map(versionOf);
+  if (isSameConfiguration(base, draft.base)) return versions;
   const theirs = await theirsFor(client, { ...draft, base }, draft.base);
   const sinceRecord = { base, cib: draft.cib, renames: renamesBetween({ cib: base }, draft, theirs.renames) };
   const kept = new Set((await mergeConfigurations(sinceRecord, theirs, 'mine')).conflicts.map(placeOf));
   const sideOf = (conflict: Conflict): Side => (kept.has(placeOf(conflict)) ? 'mine' : 'theirs');
   const moved: Named[] = [];
-  for (const snapshot of snapshots) {
-    const { cib, renames } = await mergeConfigurations({ ...snapshot, base }, theirs, sideOf);
-    moved.push({ ...snapshot, cib, renames });
+  for (const version of versions) {
+    const { cib, renames } = await mergeConfigurations({ ...version, base }, theirs, sideOf);
+    moved.push({ ...version, cib, renames });
   }
   return moved;
 }
@@ -113,25 +115,39 @@ export async function stepsOf(
   return stepsFrom({ cib: draft.base }, [...recorded, { id: restId, cib: draft.cib, renames: draft.renames }]);
 }
 
-/** A later value or deletion stands by itself. Other edits need what they change or refer to. */
-function replaying({ kind, element, mine, theirs }: Conflict): Side | undefined {
-  const isDeletion = kind === 'deletion' && mine === undefined;
-  const isValue = element.name === 'nvpair' || (kind === 'value' && typeof (mine ?? theirs) === 'string');
-  return isDeletion || isValue ? 'mine' : undefined;
+/** A later value stands by itself. Other edits need what they change or refer to. */
+const replaying = ({ kind, element, mine, theirs }: Conflict): Side | undefined =>
+  element.name === 'nvpair' || (kind === 'value' && typeof (mine ?? theirs) === 'string') ? 'mine' : undefined;
+
+/**
+ * Without the dropped step, a value may have to create its operation, and a deletion may have other side effects. In
+ * these cases the step is run again.
+ * @throws CibError
+ */
+async function rerun(
+  cib: Element,
+  { origin }: DraftVersion,
+  conflict: MergeConflict,
+  requester: Requester,
+): Promise<Element> {
+  if (origin && 'scope' in origin) return (await import('./values.js')).withValue(cib, origin, requester);
+  if (!origin || conflict.conflicts.some(({ mine }) => mine !== undefined)) throw conflict;
+  return (await editedBy(origin, cib, requester.now)).cib;
 }
 
 /** @returns undefined if the step needs one that is gone */
-async function replayed(step: readonly [Snapshot, Snapshot], onto: Snapshot, requester: Requester) {
+async function replayed(
+  step: readonly [DraftVersion, DraftVersion],
+  onto: DraftVersion,
+  requester: Requester,
+): Promise<DraftVersion | undefined> {
   try {
     return await carried(step, onto, replaying);
   } catch (error) {
-    if (!(error instanceof Conflicting)) throw error;
+    if (!(error instanceof MergeConflict)) throw error;
+    const cib = await rerun(onto.cib, step[1], error, requester).catch(ignoreCibError);
+    return cib && { ...onto, cib, origin: step[1].origin };
   }
-  // The dropped step may have created the operation of this value, as an override of a template's.
-  const [, { value }] = step;
-  const { withValue } = await import('./values.js');
-  const cib = value && (await withValue(onto.cib, value, requester).catch(ignoreCibError));
-  return cib && { ...onto, cib, value };
 }
 
 /**
@@ -146,11 +162,11 @@ export async function withoutStep(
 ): Promise<{ edits: Edits; steps: Step[] }> {
   const at = steps.findIndex((step) => step.id === id);
   if (at < 0) throw new CibError('ENXIO', 'The draft no longer has this change.');
-  const start: Snapshot = at === 0 ? { cib: draft.base } : snapshotOf(steps[at - 1] as Step);
+  const start: DraftVersion = at === 0 ? { cib: draft.base } : versionOf(steps[at - 1] as Step);
   const later: Named[] = [];
-  let before = snapshotOf(steps[at] as Step);
+  let before = versionOf(steps[at] as Step);
   for (const step of steps.slice(at + 1)) {
-    const after = snapshotOf(step);
+    const after = versionOf(step);
     const next = await replayed([before, after], later.at(-1) ?? start, requester);
     if (!next) {
       const needing = `the later change of ${step.objects.join(', ')}`;

@@ -1,6 +1,7 @@
 /** Makes the edits of a form as the shell's `set` and `unset` do. */
 import { HIDDEN, MASK, secretParts } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
+import { settingsOf } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { restoreSecrets } from '../../lib/editing/edits.js';
 import { Workspace } from '../../lib/editing/workspace.js';
@@ -19,9 +20,10 @@ function unmasked(workspace: Workspace, { object, scope, name }: ValueEdit, valu
     );
   if (!parts.some((text) => MASK.test(text))) return value;
   const pair = new Element('nvpair', { name, value });
-  const set = new Element(scope === 'meta' ? 'meta_attributes' : 'instance_attributes', {}, [pair]);
-  restoreSecrets(workspace, new Element('primitive', { id: object }, [set]));
-  return pair.get('value') ?? value;
+  const kind = scope === 'meta' ? 'meta_attributes' : 'instance_attributes';
+  const resource = new Element('primitive', { id: object }, [new Element(kind, {}, [pair])]);
+  restoreSecrets(workspace, resource);
+  return new Map(settingsOf(resource, kind).values()).get(name) ?? value;
 }
 
 /**

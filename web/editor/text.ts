@@ -64,9 +64,9 @@ export async function saveText(
   const draft = await shadow.rebased();
   const entered = { cib: workspace.cib, renames: chainRenames([opened.renames ?? [], workspace.renames]) };
   try {
-    const snapshots = await continued(client, opened, [entered], draft, choices);
-    if (!requester.mayGrant) refuseAclChanges({ ...draft, ...snapshots.at(-1) });
-    await shadow.add(draft, snapshots, new Date(requester.now()));
+    const versions = await continued(client, opened, [entered], draft, choices);
+    if (!requester.mayGrant) refuseAclChanges({ ...draft, ...versions.at(-1) });
+    await shadow.add(draft, versions, new Date(requester.now()));
   } catch (error) {
     if (error instanceof NeedsChoices) return { kind: 'conflict', conflicts: error.conflicts };
     throw error;

@@ -21,10 +21,10 @@ type Send = (path: string, body: object) => Promise<void>;
 
 /** The open draft, and what has become of a change whose dialog was closed. */
 export function DraftBar({ review }: { review(): void }) {
-  const { background, setBackground } = useContext(Drafts);
+  const { summary, background, setBackground } = useContext(Drafts);
   return (
     <>
-      {background?.kind === 'running' && (
+      {background?.kind === 'running' && !summary?.isCommitting && (
         <p class="note" role="status">
           Applying: {background.text} …
         </p>

@@ -118,6 +118,17 @@ t.test('a change is dropped with its side effects, unless a later one needs it',
   );
 });
 
+t.test('a dropped deletion brings back what a later deletion has only emptied', async (t) => {
+  const { shell, add, drop, summary } = setUp(t);
+  await shell.run('configure group g a b', 'configure commit');
+  for (const id of ['a', 'b']) await add(`resource delete ${id}`);
+  await drop(0);
+  t.same(
+    (await summary()).changes.map(({ change, id }) => `${change} ${id}`),
+    ['delete b', 'update g'],
+  );
+});
+
 t.test("the shell's edits of a draft are one change, which other drops keep", async (t) => {
   const { shell, add, drop, steps } = setUp(t);
   await add('resource disable c');
