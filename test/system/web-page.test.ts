@@ -92,7 +92,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
       await Promise.all([page.waitForResponse(/page\/configured/), pcs('property set batch-limit=7')]);
       t.equal(await field.inputValue(), '2');
       await field.press('Enter');
-      t.equal(await page.locator('dialog .command').innerText(), 'pcs resource update website a=2');
+      t.equal(await page.locator('dialog .command').innerText(), 'crm configure set website.params.a 2');
       await page.getByRole('dialog').getByRole('button').first().click();
       await page.unrouteAll();
       await page.getByRole('link', { name: 'Status' }).click();
