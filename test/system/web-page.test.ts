@@ -79,7 +79,10 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
       const parameters = [{ name: 'a' }, { name: 'lines' }, { name: 'inherited', required: true }];
       const agent = { name: 'x:y', parameters: parameters.map((each) => ({ short: '', values: [], ...each })) };
       await page.route(/page\/agent\?/, (route) => route.fulfill({ json: agent }));
-      const json = { agent: 'x:y', parameters: { a: '1', lines: 'x\ny' }, meta: {} };
+      const { version } = await page.evaluate<{ version: string }>(
+        `fetch('/page/properties').then((reply) => reply.json())`,
+      );
+      const json = { version, agent: 'x:y', parameters: { a: '1', lines: 'x\ny' }, meta: {} };
       await page.route(/page\/configured/, (route) => route.fulfill({ json }));
       await page.getByRole('link', { name: 'website', exact: true }).click();
       await page.getByRole('tab', { name: 'Settings' }).click();
