@@ -22,7 +22,7 @@ if (inNamespace(['corosync', 'sbd', 'fence_sbd', 'losetup', 'sshd']))
       ['node1', 'crm configure location there web 100: node2'],
     ] as const)
       t.notMatch(site.on(node, line), /ERROR|failed/, line);
-    const spread = /web.*Started node2\n.*stonith-sbd.*Started/;
+    const spread = /stonith-sbd.*Started.*\n.*web.*Started node2/;
     t.match(await site.until('node1', 'crm_mon -1', spread), spread);
     const health = site.on('node1', 'crm cluster health');
     t.match(health, /\[fencing-race\]/);

@@ -33,7 +33,7 @@ else if (inNamespace(SYSROOT_PROGRAMS, () => VERSIONS.forEach(fetchLibraries))) 
     mkdirSync(`${root}/etc/corosync`);
     writeFileSync(`${root}/etc/corosync/corosync.conf`, corosyncConfiguration(1, '/tmp/corosync.log'));
     await run(`${COROSYNC}; pacemakerd > /tmp/pacemakerd.log 2>&1 &`);
-    await run('crm expect quorum --timeout 2min || { tail /tmp/*.log; false; }');
+    await run('crm expect quorum --timeout 2min || { tail /tmp/*.log /var/log/pacemaker/*.log; false; }');
     await run('crm configure property stonith-enabled=false; crm --wait configure primitive web ocf:metronome:Dummy');
     t.ok(existsSync(`${root}/run/resource-agents/Dummy-web.state`), 'the resource runs');
     assertDaemonsOn(t, sysroot, 1);
