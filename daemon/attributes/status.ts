@@ -1,11 +1,11 @@
 import type { Request } from '../../cib/operations/request.js';
 import { Element } from '../../cib/xml/element.js';
-import { sanitizeId } from '../../cib/xml/name.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
 import { findElements } from '../../lib/clients/cib/find.js';
 import { isFromDaemon, touches } from '../../lib/clients/cib/touches.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
+import { mayChangeId, pairIdOf, setIdOf } from './ids.js';
 import type { Write, WrittenValue } from './writes.js';
 
 const ALERTS = 'configuration/alerts';
@@ -28,8 +28,8 @@ export function writeRequest({ erased, values }: Write): Request {
   }));
   const states = new Map<string, Element>();
   for (const written of values) {
-    if (written.value === undefined) requests.push(deleteRequest(written));
-    else append(states, written, written.value);
+    if (written.value === undefined || mayChangeId(written.name)) requests.push(deleteRequest(written));
+    if (written.value !== undefined) append(states, written, written.value);
   }
   if (states.size > 0) {
     const input = new Element('status', {}, [...states.values()]);
@@ -38,16 +38,14 @@ export function writeRequest({ erased, values }: Write): Request {
   return { operation: 'transaction', requests };
 }
 
-/** As in Pacemaker, instance attributes and utilization have the same default set id. */
-const setIdOf = ({ setId, nodeId }: WrittenValue): string => sanitizeId(setId ?? `status-${nodeId}`);
-const pairIdOf = ({ setId, nodeId, name }: WrittenValue): string =>
-  sanitizeId(`${setId ?? `status-${nodeId}`}-${name}`);
-
+/** Deletes the pair of a name or, if it has a value, the pair with its former id. */
 function deleteRequest(written: WrittenValue): Request {
   const { nodeId, setType, name } = written;
   const id = (text: string) => `[@id=${xpathLiteral(text)}]`;
   const set = `transient_attributes${id(nodeId)}/${setType}${id(setIdOf(written))}`;
-  const pair = `nvpair[@id=${xpathLiteral(pairIdOf(written))} and @name=${xpathLiteral(name)}]`;
+  const otherId = pairIdOf({ ...written, hasNamesake: !written.hasNamesake });
+  const only = written.value === undefined ? '' : `@id=${xpathLiteral(otherId)} and `;
+  const pair = `nvpair[${only}@name=${xpathLiteral(name)}]`;
   return { operation: 'delete', xpath: `/cib/status/node_state${id(nodeId)}/${set}/${pair}` };
 }
 

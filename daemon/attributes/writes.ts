@@ -4,6 +4,7 @@ import { invariant } from '../../lib/os/invariant.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
 import type { Attribute, AttributeTable } from './attribute.js';
 import type { Delays } from './delays.js';
+import { namesakesOf } from './ids.js';
 
 /** A value to write to the CIB; undefined deletes it. */
 export interface WrittenValue {
@@ -13,6 +14,8 @@ export interface WrittenValue {
   readonly setId: string | undefined;
   readonly name: string;
   readonly value: string | undefined;
+  /** Another attribute's name gives the same XML id, as `a#b` and `a.b` do. */
+  readonly hasNamesake?: boolean;
 }
 
 /** A value that has changed since the attribute was last written. */
@@ -110,7 +113,11 @@ export class Writes {
       });
     for (const { name } of ready) this.due.delete(name);
     const alerts = ready.flatMap((attribute) => this.alertsOf(attribute));
-    const values = ready.flatMap((attribute) => this.valuesOf(attribute));
+    const namesakes = namesakesOf(table, ready);
+    // A new namesake changes the ids of the others, so they are written too.
+    const values = [...new Set([...ready, ...namesakes])].flatMap((attribute) =>
+      this.valuesOf(attribute).map((value) => (namesakes.has(attribute) ? { ...value, hasNamesake: true } : value)),
+    );
     const erased = [...this.erased];
     this.erased.clear();
     if (values.length === 0 && erased.length === 0) return this.due.size > 0 ? this.next(table, now) : undefined;

@@ -1,4 +1,5 @@
 import { resourceView, transientAttributes } from '../../cib/view/view.js';
+import { unusedId } from '../../cib/view/write.js';
 import { Element } from '../../cib/xml/element.js';
 import { sanitizeId } from '../../cib/xml/name.js';
 import { injectStatus, isAmbiguous } from './inject-status.js';
@@ -109,10 +110,10 @@ export class SimulatedCluster {
     const attributes = state.child('transient_attributes') ?? state.append(new Element('transient_attributes', { id }));
     const block =
       attributes.child('instance_attributes') ?? attributes.append(new Element('instance_attributes', { id }));
-    const pair = sanitizeId(`${block.id ?? 'nvpair'}-${name}`);
-    (block.child('nvpair', pair) ?? block.append(new Element('nvpair', { id: pair })))
-      .set('name', name)
-      .set('value', value);
+    const known = block.elements('nvpair').find((pair) => pair.get('name') === name);
+    if (known) return void known.set('value', value);
+    const pairId = unusedId([block], sanitizeId(`${block.id ?? 'nvpair'}-${name}`));
+    block.append(new Element('nvpair', { id: pairId, name, value }));
   }
 
   setQuorum(value: string): void {

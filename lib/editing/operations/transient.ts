@@ -2,6 +2,7 @@
 import { applyScoreUpdate } from '../../../cib/operations/modify.js';
 import { ignoreCibError, ignoreCode } from '../../../cib/result/error.js';
 import { plainPairs, transientAttributes } from '../../../cib/view/view.js';
+import { unusedId } from '../../../cib/view/write.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
 import type { Attributes, AttributeUpdate } from '../../clients/attributes/attributes.js';
@@ -71,7 +72,7 @@ export function setTransient(
 function newPair(owner: Element, name: string): Element {
   const id = `status-${owner.id}`;
   const set = owner.child('instance_attributes', id) ?? owner.append(new Element('instance_attributes', { id }));
-  return set.append(new Element('nvpair', { id: sanitizeId(`${id}-${name}`), name }));
+  return set.append(new Element('nvpair', { id: unusedId([set], sanitizeId(`${id}-${name}`)), name }));
 }
 
 /** The CIB lags behind the attribute manager, but Pacemaker's cannot be queried. */

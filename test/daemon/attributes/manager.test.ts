@@ -66,6 +66,31 @@ t.test('values are written to the CIB, and deleted when they are unset', async (
   driver.stop();
 });
 
+t.test('names that give the same XML id keep their own values', async (t) => {
+  const names = ['a#b', 'a.b', 'a/b'];
+  const steps = names.flatMap((name) => [{ name, value: 'set' }, { name }]);
+  for (const updates of steps.flatMap((a) => steps.flatMap((b) => steps.map((c) => [a, b, c])))) {
+    const { driver, set, status } = await start();
+    const expected = new Map<string, string>();
+    for (const [at, update] of updates.entries()) {
+      await set('value' in update ? { ...update, value: String(at) } : update);
+      if ('value' in update) expected.set(update.name, `${update.name}=${at}`);
+      else expected.delete(update.name);
+    }
+    const stored = [...status().matchAll(/name="(a.b)" value="(\d)"/g)].map(([, name, value]) => `${name}=${value}`);
+    t.same(stored.sort(), [...expected.values()].sort(), JSON.stringify(updates));
+    driver.stop();
+  }
+});
+
+t.test("a name has Pacemaker's id again, and only that, once its namesake is forgotten", async (t) => {
+  const cib = new Cib(parseXml(CIB));
+  const written = { nodeId: '7', setType: 'instance_attributes', setId: undefined, name: 'a#b', value: '1' } as const;
+  for (const each of [{ ...written, hasNamesake: true }, written])
+    await perform(cib, writeRequest({ erased: [], alerts: [], values: [each] }), { now: 0 });
+  t.same(serialize(cib.root).match(/id="[^"]*" name="a#b"/g), ['id="status-7-a.b" name="a#b"']);
+});
+
 t.test('a pattern is a POSIX extended regular expression', async (t) => {
   const { driver, set, status } = await start();
   for (const name of ['^xa**$', '^xa)?$', '^[[.x.]]a$', '^[[=x=]]a$']) {
