@@ -1,5 +1,6 @@
 /** Every place in a configuration that can name a resource, a node or another element. */
 import { type Element, rootOf } from '../xml/element.js';
+import { liveFinder } from './finder.js';
 import { MOVE_PREFIX } from './relocation.js';
 
 /**
@@ -49,12 +50,18 @@ const promotionScore = (element: string, attribute: string): Place => ({
   when: (each) => each.get(attribute)?.startsWith('master-') === true,
 });
 
-/** A node can also take a pair, or its set, from another object by `id-ref`. */
+/** A node can also take a pair, or its set, from another object by `id-ref`. That set may refer to the pair in turn. */
 function isNodeAttribute(pair: Element): boolean {
   if (pair.parent?.parent?.name === 'node') return true;
-  const ids = [pair.id, pair.parent?.id];
-  const nodes = rootOf(pair).child('configuration')?.child('nodes');
-  return nodes?.some((each) => each.has('id-ref') && ids.includes(each.get('id-ref'))) ?? false;
+  const root = rootOf(pair);
+  const find = liveFinder(root);
+  const reaches = (part: Element): boolean => {
+    const id = part.get('id-ref');
+    const target = id === undefined ? undefined : find(part.name, id);
+    if (part.name === 'nvpair') return target === pair;
+    return target?.elements('nvpair').some((each) => each === pair || reaches(each)) ?? false;
+  };
+  return root.child('configuration')?.child('nodes')?.some(reaches) ?? false;
 }
 
 /** `n1:3,4;n2:5` maps nodes to ports or delays. Spaces also separate entries. */

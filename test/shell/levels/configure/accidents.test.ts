@@ -106,12 +106,20 @@ t.test('a rename follows a promotion score that a node takes by id-ref', async (
     'primitive holder Dummy params $id=scores master-db=5',
     'primitive pairs Dummy params $one:master-db=6',
     'primitive other Dummy params master-db=7',
+    'primitive near Dummy params $id=indirect @two',
+    'primitive far Dummy params $two:master-db=8',
+    'node 3: gamma attributes $id-ref=indirect',
     'node 1: alpha attributes $id-ref=scores',
     'node 2: beta attributes @one',
   ];
   t.ok(await feed('load update', statements.join('\n')), output());
   t.ok(await run('configure rename db sql'), output());
-  t.same((await show()).match(/master-\w+=\d/g)?.sort(), ['master-db=7', 'master-sql=5', 'master-sql=6']);
+  t.same((await show()).match(/master-\w+=\d/g)?.sort(), [
+    'master-db=7',
+    'master-sql=5',
+    'master-sql=6',
+    'master-sql=8',
+  ]);
 });
 
 t.test('rsctest refuses a resource that the status shows as active', async (t) => {
