@@ -102,7 +102,9 @@ function stopBeforeUnfencing(resource: Resource, node: Node, action: ReturnType<
 function start(resource: Resource, node: Node | undefined, optional: boolean): void {
   const action = startAction(resource, node, true);
   if (node) orderAfterUnfencing(resource, node, action, OrderingFlag.firstImpliesThen);
-  if (action.runnable && !optional) action.optional = false;
+  // An unmanaged resource's start is never in the graph. Pacemaker may still require it, and then waits for ever.
+  const mayRun = action.runnable && (resource.managed || !resource.cluster.safeguards);
+  if (mayRun && !optional) action.optional = false;
   if (isExpected(resource, node)) action.pseudo = true;
 }
 

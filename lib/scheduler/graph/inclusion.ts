@@ -3,6 +3,7 @@ import { type Action, ActionFlag, OrderingFlag, type RelatedAction } from '../..
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isClone, isGuest } from '../../../cib/cluster/model/relations.js';
+import { Role } from '../../../cib/cluster/model/role.js';
 
 const { runnable, optional, alwaysInGraph } = ActionFlag;
 const SOURCE = 'should_add_action_to_graph';
@@ -60,6 +61,7 @@ export function inputBelongs(cluster: Cluster, action: Action, input: RelatedAct
     const apart = first.node !== undefined && action.node !== undefined && first.node !== action.node;
     return apart || first.optional ? clear(input) : true;
   }
+  if (cluster.safeguards && isUnmanagedRestart(first)) return false;
   if (isFailedUnmanagedStop(action, first)) {
     const text = `Ignoring requirement that ${first.key} complete before ${action.key}: unmanaged failed resources cannot prevent clone shutdown`;
     note(cluster, 'warning', 'should_add_input_to_graph', text);
@@ -80,6 +82,13 @@ function appliesToTarget(action: Action, input: RelatedAction): boolean {
     return sameNode(node, action.resource.assigned) || clear(input);
   }
   return (sameNode(node, action.node) && !optional) || clear(input);
+}
+
+/** An order can require an unmanaged resource to regain its present role. That never runs, and nothing needs it. */
+function isUnmanagedRestart({ resource, task, node, pseudo, runnable, begun }: Action): boolean {
+  if (!resource || resource.managed || resource.startPending || pseudo || begun || !runnable) return false;
+  const keepsRole = task === 'start' || (task === 'promote' && resource.role === Role.promoted);
+  return keepsRole && node !== undefined && resource.activeNodes.includes(node);
 }
 
 /** The stop of a failed, unmanaged resource never runs, and must not block a clone's shutdown. */
