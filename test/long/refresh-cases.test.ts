@@ -62,11 +62,9 @@ async function idleCluster(file: string): Promise<Cluster | undefined> {
 const isHealthy = (cluster: Cluster): boolean =>
   !primitivesOf(cluster).some(({ failed }) => failed) && !cluster.nodes.some(({ unclean }) => unclean);
 
-/** `crm_resource` keeps the history of a working connection. A resource with a `container` is never probed. */
+/** `crm_resource` keeps the history of a working connection. */
 function historiesOf({ nodes, history }: Cluster, resources: readonly Resource[]): ErasedHistory[] {
-  const probed = resources
-    .flatMap((resource) => [...within(resource)])
-    .filter((each) => !each.isRemoteConnection && !each.container);
+  const probed = resources.flatMap((resource) => [...within(resource)]).filter((each) => !each.isRemoteConnection);
   const names = new Set(probed.map(({ id }) => withoutInstance(id)));
   // An offline node's history holds shutdown locks, and a refresh there is meant to release them.
   return nodes

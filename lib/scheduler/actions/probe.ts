@@ -5,7 +5,7 @@ import { cloneOf, isGuest, isPrimitive, isRemoteNode, topResource } from '../../
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { kindOf } from '../kinds/kind.js';
-import { guestConnectionOf } from '../kinds/primitive/container.js';
+import { connectionProvidedBy, guestConnectionOf } from '../kinds/primitive/container.js';
 import { addOrdering, orderResourceActions } from '../orderings/order.js';
 import { isConnected, isLostRemoteNode } from '../orderings/remote.js';
 import { resourceAction } from './create.js';
@@ -86,12 +86,25 @@ export function scheduleProbe(primitive: Resource, node: Node): Action {
 
 function needsProbe(primitive: Resource, node: Node): boolean {
   const { container, isRemoteConnection, removed, probed, exclusiveProbes, candidates } = primitive;
-  if ((container && !isRemoteConnection) || removed || probed.has(node)) return false;
+  if (removed || probed.has(node)) return false;
+  if (container && !isRemoteConnection && !mayContainOn(container, node)) return false;
   const candidate = candidates.get(node);
   if (exclusiveProbes || topResource(primitive).exclusiveProbes) {
     if (candidate?.probe !== 'exclusive') return false;
   }
   return (candidate ?? node).probe !== 'never';
+}
+
+/**
+ * A resource with a `container` can be active only where that runs, and its agent may see it from any node. So it is
+ * probed only there. Pacemaker never probes it.
+ */
+function mayContainOn(container: Resource, node: Node): boolean {
+  if (!container.cluster.safeguards || container.failed) return false;
+  const connection = connectionProvidedBy(container);
+  return connection
+    ? node.remote === connection && container.activeNodes.length > 0
+    : container.activeNodes.includes(node);
 }
 
 /** An unrunnable probe blocks a start, but does not stop an active resource. */

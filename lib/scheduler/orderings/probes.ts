@@ -104,8 +104,9 @@ function shouldDescend(
 function orderBeforeStops(ordering: Ordering): void {
   const { flags, firstResource, thenResource, thenTask, thenAction } = ordering;
   if (ordering.firstTask !== 'stop' || flags === 0 || !firstResource || firstResource === thenResource) return;
-  // Probes inside a container that stops may follow its next start
-  if (thenResource && firstResource.container === thenResource && thenTask === 'stop') return;
+  // The probe of a guest's connection may follow the next start of its container.
+  const isOfGuest = firstResource.isRemoteConnection && firstResource.container === thenResource;
+  if (thenResource && isOfGuest && thenTask === 'stop') return;
   const probes = findActions(firstResource, 'monitor');
   if (probes.length === 0) return;
   const after = thenAction ? [thenAction] : thenResource ? findActions(thenResource, thenTask) : [];

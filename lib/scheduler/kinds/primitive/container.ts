@@ -14,8 +14,7 @@ export function colocateWithContainer(primitive: Primitive): void {
     let connection: Resource | undefined;
     if (primitive.isRemoteConnection) {
       if (!primitive.remoteNestingAllowed) avoidRemoteNodes(container);
-    } else if (container.isRemoteConnection) connection = container;
-    else connection = guestConnectionOf(container);
+    } else connection = connectionProvidedBy(container);
     if (connection) stayOnNodeOf(primitive, connection);
     else {
       const score = primitive.remoteNestingAllowed ? CONTAINER_PREFERENCE_SCORE : INFINITY_SCORE;
@@ -52,3 +51,7 @@ export function guestConnectionOf({ contained, cluster }: Resource): Resource | 
   if (!cluster.haveRemoteNodes) return undefined;
   return contained.find(({ isRemoteConnection }) => isRemoteConnection);
 }
+
+/** If a container is a remote node's connection or a guest's virtual machine, its resources run on that node. */
+export const connectionProvidedBy = (container: Resource): Resource | undefined =>
+  container.isRemoteConnection ? container : guestConnectionOf(container);

@@ -10,7 +10,7 @@ import { orderRestartByUnfencing } from '../../actions/unfence.js';
 import { addOrdering, orderResourceActions, orderStarts, orderStops } from '../../orderings/order.js';
 import { updateOrdered } from '../../orderings/update.js';
 import type { OrderingMethods } from '../kind.js';
-import { guestConnectionOf } from './container.js';
+import { connectionProvidedBy } from './container.js';
 
 export const orderings: OrderingMethods<Primitive> = {
   orderParts(primitive) {
@@ -52,7 +52,7 @@ function orderWithContainer(primitive: Primitive): void {
   if (primitive.isRemoteConnection) {
     // A probe may find the container active, so that the connection need not be recovered
     orderResourceActions(container, 'monitor', primitive, 'stop', OrderingFlag.ordered);
-  } else if (container.isRemoteConnection || guestConnectionOf(container)) return;
+  } else if (connectionProvidedBy(container)) return;
   orderStarts(container, primitive, OrderingFlag.firstImpliesThen | OrderingFlag.unrunnableFirstBlocks);
   orderStops(primitive, container, OrderingFlag.thenImpliesFirst);
 }
