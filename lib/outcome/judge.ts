@@ -22,6 +22,7 @@ import {
   outageLines,
   toRun,
   unmet,
+  withoutDormantNodes,
 } from './outages.js';
 import { fencedText, shortened } from './outcome.js';
 import { deviationsFrom, fencedSince, needsOfPlan } from './placement.js';
@@ -124,9 +125,11 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
       isDueToOthers(expected, cluster, need) ||
       awaitsTime(cluster, need.id) ||
       (!isOwn(need.id) && isReturning(results, cluster, need));
+  const isStopped = withoutDormantNodes(before, isStoppedOnPurpose);
+  const isDeferred: Excuse = (now, need) => (known.has(need.id) ? isStopped : isStoppedOnPurpose)(now, need);
   const outages = [
-    ...unmet(promised, cluster, unless(isStoppedOnPurpose)),
-    ...unmet(stopped, cluster, unless(mayStop)),
+    ...unmet(promised, cluster, unless(isDeferred)),
+    ...unmet(stopped, cluster, unless(withoutDormantNodes(before, mayStop))),
     ...unmet(woken.map(toRun), cluster, unless(excuseOfStart)),
     ...barredAmong([...added, ...woken], cluster),
   ];

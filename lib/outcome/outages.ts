@@ -8,13 +8,14 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { wantedRole } from '../../cib/cluster/placement/services.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
+import { memoized } from '../../cib/order/memo.js';
 import { isRelocation } from '../../cib/references/relocation.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Impact } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
 import { excessText } from '../services/account.js';
 import { causeLines, flattened } from '../services/cause.js';
-import { causesOf } from '../services/causes.js';
+import { causesOf, withoutNodes } from '../services/causes.js';
 import { lastingExcess } from '../services/excess.js';
 import {
   instancesNamed,
@@ -54,6 +55,14 @@ const isUnmanaged = (cluster: Cluster, name: string): boolean =>
 /** The configuration wants it down for now. */
 export const isExempt: Excuse = (cluster, need) =>
   isStoppedOnPurpose(cluster, need) || isUnmanaged(cluster, need.id) || isHeld(cluster, need.id);
+
+/** A resource that ran does not wait for a remote or guest node that was down already, as a disabled one is. */
+export function withoutDormantNodes(before: Cluster, isExcused: Excuse): Excuse {
+  const dormant = new Set(before.nodes.flatMap(({ name, remote, online }) => (remote && !online ? name : [])));
+  if (dormant.size === 0) return isExcused;
+  const viewOf = memoized((cluster: Cluster) => withoutNodes(cluster, dormant));
+  return (cluster, need) => isExcused(viewOf(cluster), need);
+}
 
 /** For what a change stops. A standby, ban or move asks for that, unless no other node would do anyway. */
 export function excuseOfChange(before: Cluster, after: Cluster): Excuse {
@@ -114,7 +123,7 @@ export function plannedOutages(
   edits: Edits | undefined,
   { effects }: Impact,
 ): string[] {
-  const isExcused = excuseOfChange(before, after);
+  const isExcused = withoutDormantNodes(before, excuseOfChange(before, after));
   const startsAgent = effects.some(({ what, to }) => to !== undefined && what !== 'Stop' && what !== 'Demote');
   const stopped = effects
     .filter(({ staysDown }) => staysDown)

@@ -2,7 +2,7 @@
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
-import { isPrimitive } from '../../cib/cluster/model/relations.js';
+import { bundleOf, isGuest, isPrimitive } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import type { Source } from '../../cib/cluster/model/score-trace.js';
@@ -34,15 +34,32 @@ export const recordOf = memoized(
  */
 export function causesOf(cluster: Cluster, id: string, node?: string): Cause[] {
   const subject = subjectNamed(recordOf(cluster), id);
-  return subject ? trace(subject, node, new Set()) : [];
+  const causes = subject ? trace(subject, node, new Set()) : [];
+  const omitted = omittedNodes.get(cluster);
+  return omitted ? withoutCausesOn(causes, omitted) : causes;
 }
+
+const omittedNodes = new WeakMap<Cluster, ReadonlySet<string>>();
+
+/** A view of the cluster for questions about causes, in which these nodes are no place for any resource. */
+export function withoutNodes(cluster: Cluster, names: ReadonlySet<string>): Cluster {
+  const view = { ...recordOf(cluster), nodes: cluster.nodes.filter(({ name }) => !names.has(name)) };
+  omittedNodes.set(view, names);
+  return view;
+}
+
+const withoutCausesOn = (causes: readonly Cause[], nodes: ReadonlySet<string | undefined>): Cause[] =>
+  causes
+    .filter(({ node }) => !nodes.has(node))
+    .map((cause) => (cause.because ? { ...cause, because: withoutCausesOn(cause.because, nodes) } : cause));
 
 function trace(subject: Subject, node: string | undefined, seen: Set<string>): Cause[] {
   if (seen.has(subject.id)) return [];
   seen.add(subject.id);
   const all = obstaclesOf(subject).map(({ kind, resource = subject.id, text }): Cause => ({ kind, resource, text }));
-  const obstacles = all.filter(({ kind }) => kind !== 'no-node');
-  const isUnplaced = node !== undefined || all.length > obstacles.length;
+  const awaitsGuest = missingGuestOf(subject).length > 0;
+  const obstacles = all.filter(({ kind }) => kind !== 'no-node' && !(awaitsGuest && kind === 'ordering'));
+  const isUnplaced = node !== undefined || all.length > obstacles.length || awaitsGuest;
   const isUnpromoted = all.some(({ kind }) => kind === 'unpromoted');
   const followed = [...(isUnplaced ? ['with'] : []), ...(isUnpromoted ? ['promoted-with'] : [])];
   const inherited = inheritedCauses(subject, node, followed, seen);
@@ -57,6 +74,17 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
   // An action that waits for another one only passes a cause on.
   return causes.map((cause) => (cause.kind === 'ordering' ? { ...cause, because: [] } : cause));
 }
+
+/**
+ * The scheduler assigns a resource that has no other node to a guest, even if that will not start.
+ * @returns the ids of such a guest's connection and container, which are causes only on that node
+ */
+const missingGuestOf = ({ primitives }: Subject): string[] =>
+  primitives.flatMap((each) => {
+    const { assigned } = each;
+    const isMissing = assigned && isGuest(assigned) && !assigned.remote.assigned && !bundleOf(each);
+    return isMissing ? [assigned.remote.id, assigned.remote.container.id] : [];
+  });
 
 /** A remote node that is offline has no attributes. A rule on them counts there only if it alone excludes another node. */
 function withoutAbsentAttributes({ resource: { cluster } }: Subject, bans: Cause[]): Cause[] {
@@ -85,8 +113,9 @@ function inheritedCauses(
     const because = scoresOf(primary, node).flatMap((account) => nodeCauses(primary, account, true, seen));
     return because.length > 0 ? [{ ...link, kind: 'colocation', because }] : [];
   });
+  const guest = missingGuestOf(subject);
   const prerequisites = [
-    ...blockersOf(subject).flatMap(({ id }) => subjectNamed(cluster, id) ?? []),
+    ...blockersOf(subject).flatMap(({ id }) => (guest.includes(id) ? [] : (subjectNamed(cluster, id) ?? []))),
     ...(followed.includes('with') ? [] : stalledPrimaries(subject)),
   ];
   // An obstacle has the text.

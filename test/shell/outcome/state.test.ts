@@ -59,9 +59,8 @@ const FAULTS = [
 
 const DISABLED_GUEST = `configure primitive vm ${DUMMY} meta remote-node=guest target-role=Stopped`;
 
-// A resource that is banned only from the cluster nodes does wait for the guest. Its capacity is a listed fault.
 for (const [line, down, cause] of FAULTS)
-  for (const setting of ['', 'node standby n2', ...(/pingdd/.test(line) ? [DISABLED_GUEST] : [])]) {
+  for (const setting of ['', 'node standby n2', DISABLED_GUEST]) {
     t.test(`${line} fails${setting && `, also after ${setting}`}`, async (t) => {
       const { cluster } = await site(t);
       if (setting) t.match(await cluster.run(`crm -w ${setting}`), { status: 0 });
