@@ -1,5 +1,5 @@
 /** The actions that a change would cause. */
-export { rebalancedStarts } from './impact/awaited.js';
+export { rebalancedStarts } from './impact/due.js';
 export { impactOfEdits, predictEdits, withStatus } from './impact/edits.js';
 export { foldedImpactText, isLongPlan } from './impact/fold.js';
 export * from './impact/impact.js';

@@ -1,12 +1,12 @@
 /** What a change must wait for: running actions, by the scheduler's rule, and fencing that has failed. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { SENT_ACTION } from '../../../cib/cluster/history/in-flight.js';
-import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { delaysOf, type RunningOperation, runningOperations } from '../../../cib/cluster/waits/operations.js';
 import { Element } from '../../../cib/xml/element.js';
 import { type Course, courseOf, rescheduled } from './course.js';
+import { rebalancedStarts } from './due.js';
 import type { AwaitedAction, Effect } from './impact.js';
 import { isRoleChange } from './net.js';
 
@@ -62,23 +62,6 @@ export function delaysRestart(cluster: Cluster, names: ReadonlySet<string>): boo
     if (entry.name === 'lrm_rsc_op' && names.has(withoutInstance(entry.parent?.id ?? '')))
       entry.set('op-digest', '0').set('op-restart-digest', '0');
   return keysAwaited(cluster, running, names, status).length > 0;
-}
-
-const startsIn = ({ actions }: Cluster): Action[] =>
-  actions.filter(({ task, optional, pseudo }) => task === 'start' && !optional && !pseudo);
-
-/**
- * The primitives that were about to start anyway, and only get another node to balance the load, or to follow such a
- * one. Almost any change can do that, so it does not wait for them.
- */
-export function rebalancedStarts(before: Cluster, after: Cluster): Set<string> {
-  const due = new Map(startsIn(before).map(({ key, node }) => [key, node?.name]));
-  const shifted = startsIn(after).filter(({ key, node }) => due.has(key) && due.get(key) !== node?.name);
-  const isTie = ({ key, resource }: Action): boolean =>
-    [...(resource?.candidates.values() ?? [])].some(
-      ({ node, score }) => node.name === due.get(key) && score === resource?.assignedScore,
-    );
-  return new Set(shifted.some(isTie) ? shifted.map(({ resource }) => withoutInstance(resource?.id ?? '')) : []);
 }
 
 /** The fencings and unfencings of the transition that the DC reports as failed. */

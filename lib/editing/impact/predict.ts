@@ -19,6 +19,7 @@ import { doubtsAbout, otherCourses, withAlternatives } from './alternatives.js';
 import { awaitedBy, withDelays } from './awaited.js';
 import { Causes, type Evidence } from './causes.js';
 import { type Commit, type Course, courseOf, effectsOfCourse } from './course.js';
+import { doubtsAboutDueStarts, withoutRecoveries } from './due.js';
 import { withGroups } from './fold.js';
 import type { Effect, ExposureFinder, Impact } from './impact.js';
 import { DOUBTS, type Doubt, VALID_UNTIL } from './impact.js';
@@ -171,7 +172,7 @@ function impactUntilIdle(runs: Runs, hold: Commit['hold'], before: () => Cluster
   let played: Course | undefined;
   const unchanged = (): Course => (played ??= courseOf({ after: before(), isSingle }, agents));
   const others = otherCourses(course);
-  let effects = withAlternatives(effectsOfCourse(course, summary), course, others);
+  let effects: readonly Effect[] = withAlternatives(effectsOfCourse(course, summary), course, others);
   if (effects.length > 0 && (runs.before || course.transitions.length > 1)) {
     // Actions that are already pending are not part of the impact.
     const pending = withAlternatives(
@@ -180,8 +181,10 @@ function impactUntilIdle(runs: Runs, hold: Commit['hold'], before: () => Cluster
       otherCourses(unchanged()),
     );
     effects = without(without(effects, pending, keyOf), without(pending, effects, keyOf));
+    effects = withoutRecoveries(effects, before, after);
   }
   const doubts = effects.length > 0 ? doubtsAbout(effects, course, others, clonesAwaitingScores(after, effects)) : [];
+  doubts.push(...doubtsAboutDueStarts(course, primitivesIn(base), before));
   return { ...impactOf(withDelays(effects, course), runs, doubts), ...outlookOf(base, course, unchanged) };
 }
 

@@ -4,7 +4,8 @@
  */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { bundleOf, isPrimitive } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, isPrimitive, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Instance } from '../../../cib/cluster/placement/instances.js';
 import { configuredIdOf } from '../../../cib/cluster/placement/services.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -68,6 +69,8 @@ const losesNode = ({ changes }: Cluster): boolean =>
 const reconnects = ({ task, primitive }: Step): boolean =>
   task === 'start' && primitive.isRemoteConnection && primitive.activeNodes.length > 0 && !bundleOf(primitive);
 
+const isActivating = ({ pendingAction }: Resource): boolean => pendingAction === 'start' || pendingAction === 'promote';
+
 const mayChangeScore = ({ action, task, primitive, node }: Step, { keepsScores }: AgentModel): boolean =>
   maySetScore(action) && (!keepsScores || (task === 'start' && !hasScore(primitive, node)));
 
@@ -105,7 +108,9 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
       return world().cib.child('status');
     },
   });
-  for (let cluster = first; ; cluster = world().schedule()) {
+  // A running start or promotion ends first, and only then does the DC plan what must undo or repeat it.
+  const start = primitivesOf(first).some(isActivating) ? world().schedule() : first;
+  for (let cluster = start; ; cluster = world().schedule()) {
     const whole = wholeTransition(cluster);
     const awaited = new Set(
       whole.operations.flatMap(({ task, primitive, action }) =>

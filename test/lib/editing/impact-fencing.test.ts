@@ -82,3 +82,20 @@ t.test('a stop does not wait, and a clone keeps its other instances', async (t) 
     { what: 'Start', delayed: ['start'], staysDown: undefined },
   ]);
 });
+
+t.test('the recovery that waits for the fencing is an effect only of a change that chooses its node', async (t) => {
+  const power = POWER.replace('/>', `>${meta('power', { 'resource-stickiness': 10 })}</primitive>`);
+  const lost = { active: { a: 'n3', b: 'n3', power: 'n1', web: 'n2' }, resources: power + SHOP + primitive('web') };
+  const planned = async (more: Partial<Situation>): Promise<string[]> => {
+    const { effects, timed = [] } = await predict(cib(3, lost), cib(3, { ...lost, ...more }), NOW);
+    return [...effects, ...timed.flatMap((each) => each.effects)].map(({ what, subject }) => `${what} ${subject}`);
+  };
+  t.same(await planned({ resources: primitive('new') + lost.resources }), ['Start new']);
+  const later = '<date_expression id="d" operation="gt" start="2026-01-01 05:00:00Z"/>';
+  const rule = `<rsc_location id="l" rsc="power"><rule id="r" score="1">${later}</rule></rsc_location>`;
+  t.same(await planned({ constraints: rule }), []);
+  const bans = await Promise.all(
+    ['n1', 'n2'].map((node) => planned({ constraints: `<rsc_location id="l" rsc="shop" node="${node}" score="-9"/>` })),
+  );
+  t.same(bans.flat(), ['Move a', 'Move b'], 'one of the nodes was its destination');
+});
