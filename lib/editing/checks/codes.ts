@@ -124,6 +124,10 @@ export const CODES = {
   'constraint-on-member': ['warning', 'A constraint names a member instead of its group, clone or bundle.'],
   'order-not-promotable': ['error', 'An order names the promotion of a resource that is not promotable.'],
   'colocation-without-effect': ['error', 'A colocation names a role of a resource that is not promotable.'],
+  'colocations-contradict': [
+    'error',
+    'One colocation puts two resources together, and another apart. Both are mandatory.',
+  ],
   'constraint-without-effect': ['error', 'The only set of a colocation or order is not sequential, as in `( a b c )`.'],
   'remote-in-group': ['warning', 'A remote connection is in a group, so its node stops with every earlier member.'],
 

@@ -44,6 +44,10 @@ export function excerptOf({ base, cib, renames }: Edits): Edits | undefined {
   addIndirectConstraints(kept, entries);
   const mayCloseCycle = [...kept].some(isOrder) && (later.some(isOrder) || shapeOf(earlier) !== shapeOf(later));
   if (mayCloseCycle) for (const order of entries.filter(isOrder)) kept.add(order);
+  // A colocation can contradict another of the same resources.
+  const colocated = new Set(later.filter(isColocation).flatMap(targetsOf));
+  for (const entry of colocated.size > 0 ? entries.filter(isColocation) : [])
+    if (entry.has('rsc') && targetsOf(entry).every((id) => colocated.has(id))) kept.add(entry);
   addTargets(kept, entries, [...earlier, ...others]);
   // Each version keeps its order, which decides the problem that is reported first.
   const keptIds = new Set([...kept].map(({ id }) => id));
@@ -113,6 +117,7 @@ function names(part: Element, ids: ReadonlySet<string>): boolean {
   return false;
 }
 
+const isColocation = ({ name }: Element): boolean => name === 'rsc_colocation';
 const isOrder = ({ name }: Element): boolean => name === 'rsc_order';
 
 /** A constraint can apply to a resource through its tag or template. */

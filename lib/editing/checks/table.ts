@@ -9,6 +9,7 @@ import { checkDurations, checkNames } from './attributes.js';
 import { type ObjectCheck, readsAgents, runObjectChecks } from './check.js';
 import { identityFindings } from './cluster-identity.js';
 import { consequenceFindings } from './consequences.js';
+import { checkContradiction } from './contradictions.js';
 import { checkFailIgnore } from './fail-ignore.js';
 import { disabledFencing, missingTargets } from './fencing.js';
 import { type CheckFinding, finding } from './finding.js';
@@ -74,6 +75,7 @@ const OBJECT_CHECKS: readonly ObjectCheck[] = [
   { run: checkReferences, when: ({ isLocal }) => !isLocal },
   { run: checkOrderedActions, elements: ['rsc_order'], when: ({ isLocal }) => !isLocal },
   { run: checkColocatedRoles, elements: ['rsc_colocation'], when: ({ isLocal }) => !isLocal },
+  { run: checkContradiction, elements: ['rsc_colocation'], when: ({ isLocal }) => !isLocal },
   { run: checkLoneSet, elements: ['rsc_colocation', 'rsc_order'] },
   { run: checkMisreadDurations },
   { run: checkDates },

@@ -192,6 +192,7 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   },
   'primary-unmonitored': file(PROMOTABLE),
   'colocation-without-effect': file(`${PAIR}colocation k inf: a b:Promoted`),
+  'colocations-contradict': staged('colocation apart -inf: c g'),
   'promotion-not-awaited': file(`${PROMOTABLE}primitive fs Dummy; colocation n inf: fs c:Promoted; order o c fs`),
   'address-not-colocated': file(`${PROMOTABLE}primitive ip IPaddr2; order o c:promote ip:start`),
   'clones-not-interleaved': file(`${PAIR}clone c a; clone d b; order o c d`),

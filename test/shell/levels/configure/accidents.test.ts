@@ -126,3 +126,20 @@ t.test('rsctest refuses a resource that the status shows as active', async (t) =
   const { cluster } = await loadedCluster(t, `primitive db ocf:pacemaker:Dummy`);
   t.match(await cluster.run('crm configure rsctest db'), { status: 1, output: /db is active on n1.*Stop all/s });
 });
+
+t.test('a colocation that contradicts a mandatory one is refused', async (t) => {
+  const resources = ['primitive a ocf:pacemaker:Dummy', 'primitive b ocf:pacemaker:Stateful'];
+  const site = [
+    ...resources,
+    'clone bs b meta promotable=true',
+    'location l bs role=Promoted 1: n1',
+    'colocation with inf: a bs',
+  ].join('\n');
+  const rows = { '-inf: a bs': 1, '-inf: bs a:Started': 1, '-100: a bs': 0, '-inf: a bs:Promoted': 0 };
+  for (const [rest, status] of Object.entries({ ...rows, '-inf: a bs node-attribute=rack': 0 })) {
+    const { cluster } = await loadedCluster(t, site);
+    const result = await cluster.run(`crm configure colocation apart ${rest}`);
+    t.equal(result.status, status, rest);
+    if (status === 1) t.match(result.output, /must run apart, but by with together/);
+  }
+});
