@@ -23,7 +23,7 @@ import { pushRemovalPolicy } from '../resource/removal.js';
 import { verification } from '../status/cluster.js';
 import { verifyLevels } from '../stonith/levels.js';
 import { runTool } from '../system/tool.js';
-import { mergePushed, pushedName, refuseConflicts } from './push-merge.js';
+import { mergePushed, pushedName, rebased } from './push-merge.js';
 
 const SCOPES = [
   ...['acls', 'alerts', 'configuration', 'constraints', 'crm_config', 'fencing-topology', 'nodes', 'op_defaults'],
@@ -94,8 +94,9 @@ async function push(words: readonly string[], context: PcsContext, exported?: El
   // The patch reports a base that cannot be read.
   const original =
     base === undefined || !existsSync(base) ? undefined : tryOrUndefined(() => parseXml(readPlainText(base)));
-  if (original) await refuseConflicts(context, original, cib);
-  if (base === undefined) {
+  const merged = original && (await rebased(context, original, cib));
+  if (merged) await patchCib(context, merged.before, merged.after, pushRemovalPolicy(context));
+  else if (base === undefined) {
     if (!(await mergePushed(context, cib, context.pushed, scope, exported))) await replace(context, file, scope);
   } else if (!(await patch(context, ['--original', base, '--new', file], pushRemovalPolicy(context)))) {
     context.reports.info('The new CIB is the same as the original CIB, nothing to push.');
@@ -187,8 +188,13 @@ export async function queryCib(context: PcsContext): Promise<Element> {
  * Applies the difference between two CIBs atomically, including the status section.
  * @throws Refused
  */
-export const patchCib = (context: PcsContext, before: Element, after: Element): Promise<boolean> =>
-  patch(context, ['--original-string', serialize(before), '--new-string', serialize(after)]);
+export const patchCib = (
+  context: PcsContext,
+  before: Element,
+  after: Element,
+  removal?: RemovalPolicy,
+): Promise<boolean> =>
+  patch(context, ['--original-string', serialize(before), '--new-string', serialize(after)], removal);
 
 /**
  * @param inputs the `crm_diff` options that name the two CIBs

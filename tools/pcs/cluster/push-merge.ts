@@ -7,7 +7,7 @@ import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import { mergeThreeWay } from '../../../cib/merge/merge.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { sectionIn } from '../../../cib/view/view.js';
-import { Element } from '../../../cib/xml/element.js';
+import { Element, equal } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../../lib/command/crm-conf.js';
 import { baseOfExport, readJournal, revisionIn } from '../../../lib/editing/journal.js';
@@ -79,20 +79,33 @@ export async function mergePushed(
 }
 
 /**
- * A patch would overwrite a later change of the same value.
+ * A patch from an outdated original can overwrite a later change of the same value, or add an element a second time.
  * @param original the file of `diff-against`
- * @throws Refused unless forced
+ * @returns the cluster's configuration, and that with the file's edits; undefined if the file's own patch must do
+ * @throws Refused for a conflict, unless forced
  */
-export async function refuseConflicts(context: PcsContext, original: Element, file: Element): Promise<void> {
+export async function rebased(
+  context: PcsContext,
+  original: Element,
+  file: Element,
+): Promise<Record<'before' | 'after', Element> | undefined> {
   const client = await context.cib().catch(ignoreCibError);
-  if (!client || !liveSource(client) || ![original, file].every((each) => each.child('configuration'))) return;
+  if (!client || !liveSource(client) || ![original, file].every((each) => each.child('configuration')))
+    return undefined;
   const current = await readCurrent(client).catch(ignoreCibError);
-  if (!current) return;
+  if (!current) return undefined;
   const base = editedBy(original, original);
   const versions = { base, mine: editedBy(original, file), theirs: editedBy(original, current.cib) };
-  const { conflicts } = mergeThreeWay(versions, { resolve: () => 'mine' });
-  if (conflicts.length === 0) return;
-  const lines = conflicts.map((conflict) => `\n  ${conflictText(conflict, configuredSecrets())}`);
-  context.reports.forceableError(`The file conflicts with later changes:${lines.join('')}\nNothing was pushed`);
-  context.reports.check();
+  const { cib, conflicts } = mergeThreeWay(versions, { resolve: () => 'mine' });
+  if (conflicts.length > 0) {
+    const lines = conflicts.map((conflict) => `\n  ${conflictText(conflict, configuredSecrets())}`);
+    context.reports.forceableError(`The file conflicts with later changes:${lines.join('')}\nNothing was pushed`);
+    context.reports.check();
+  }
+  const statusOf = (each: Element): Element => each.child('status') ?? new Element('status');
+  const isMergeable =
+    equal(statusOf(original), statusOf(file)) && file.get('validate-with') === original.get('validate-with');
+  if (!isMergeable || isSameConfiguration(base, versions.mine) || isSameConfiguration(base, versions.theirs))
+    return undefined;
+  return { before: current.cib, after: editedBy(current.cib, cib) };
 }
