@@ -3,6 +3,8 @@ import type { Element } from '../xml/element.js';
 
 export const MOVE_PREFIX = 'cli-prefer-';
 const BAN_PREFIX = 'cli-ban-';
+/** The constraints of `relocate` exist only until their resources have moved. */
+export const RELOCATE_PREFIX = 'pcs-relocate-';
 
 export interface RelocationIds {
   readonly constraint: string;

@@ -3,14 +3,13 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
+import { RELOCATE_PREFIX } from '../../../cib/references/relocation.js';
 import { sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { nodesByRole } from '../../services/presence.js';
 import { foresee } from '../holds/foresee.js';
 import { freeId, setAttribute } from '../workspace/meta.js';
-
-const PREFIX = 'pcs-relocate-';
 
 export interface PreferredPlace {
   /** A primitive, or the clone or bundle that it is in. */
@@ -72,7 +71,7 @@ export function constraintsFor(cib: Element, places: readonly PreferredPlace[], 
   return places.map(
     ({ id: rsc, node, isPromoted }) =>
       new Element('rsc_location', {
-        id: freeId(`${PREFIX}${rsc}`, used),
+        id: freeId(`${RELOCATE_PREFIX}${rsc}`, used),
         rsc,
         score: 'INFINITY',
         node,
@@ -90,5 +89,5 @@ export function placingConstraints(cib: Element, ids: readonly string[] = []): E
   const chosen = families.filter((family) => ids.some((id) => family.has(id)));
   const isChosen = (rsc = ''): boolean => ids.length === 0 || chosen.some((family) => family.has(rsc));
   const locations = sectionIn(cib, 'constraints')?.elements('rsc_location') ?? [];
-  return locations.filter((each) => each.id?.startsWith(PREFIX) && isChosen(each.get('rsc')));
+  return locations.filter((each) => each.id?.startsWith(RELOCATE_PREFIX) && isChosen(each.get('rsc')));
 }

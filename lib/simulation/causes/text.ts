@@ -1,6 +1,7 @@
 /** Summarizes a configuration difference. Values may be secret, so only keywords are quoted. */
 import { RESOURCES } from '../../../cib/document/elements.js';
 import { resourcesOf as constrainedResources } from '../../../cib/references/constraints.js';
+import { RELOCATE_PREFIX } from '../../../cib/references/relocation.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { resourcesIn } from './configuration.js';
 import type { DifferenceOf, ElementChange } from './difference.js';
@@ -55,6 +56,8 @@ export function configurationText(
   if (!owner || (path[1]?.name ?? '') in NOUNS)
     return `the ${NOUNS[path[1]?.name ?? ''] ?? `${element.name} section`} changed`;
   if (element.name === 'op') return `${element.get('name')} operation${ownerSuffix(owner, own)} ${verb}`;
+  if (owner.name === 'rsc_location' && owner.id?.startsWith(RELOCATE_PREFIX) && verb === 'added')
+    return `relocation of ${owner.get('rsc')}`;
   const noun = NOUNS[owner.name] ?? (owner.name === 'primitive' ? 'resource' : owner.name);
   const isRenamed = ([from, to]: readonly [string, string]): boolean => (after ? to : from) === owner.id;
   const rename = owner === element && verb !== 'changed' ? [...newIds].find(isRenamed) : undefined;

@@ -16,7 +16,7 @@ t.match(
 );
 
 t.test('relocate returns only the services that prefer another node, and leaves no constraint', async (t) => {
-  t.match(await sh('crm resource relocate --dry-run'), { output: /Move +web/ });
+  t.match(await sh('crm resource relocate --dry-run'), { output: /Move +web .*\(relocation of web\)/ });
   t.equal(await where('web'), 'node1');
   t.match(await sh('crm resource relocate'), { status: 0, output: 'web running on node2' });
   t.same([await where('web'), await where('free')], ['node2', 'node1']);
