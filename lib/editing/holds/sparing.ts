@@ -1,16 +1,19 @@
 /** The stop of removed resources for the low-level tools, which must not interrupt a resource that remains. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { resourcesOf } from '../../../cib/references/constraints.js';
+import { referableIds } from '../../../cib/references/tree.js';
 import { constraintView, resourcesIn, sectionIn } from '../../../cib/view/view.js';
-import { type Element, positionOf } from '../../../cib/xml/element.js';
+import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import { withStatus } from '../impact/edits.js';
 import { heldCopy } from './held.js';
 import { BY_TARGET_ROLE, type HoldMethod } from './hold.js';
+import { splitSets } from './split-sets.js';
 
 /** What makes remaining resources depend on removed ones. The change ends both kinds anyway. */
 export interface Links {
-  /** Orders and colocations, with their positions. They are dropped during the stop. */
-  readonly constraints: readonly (readonly [element: Element, position: number])[];
+  /** Orders and colocations, with their positions. During the stop they are dropped, or replaced by their parts. */
+  readonly constraints: readonly (readonly [element: Element, position: number, parts: readonly Element[]])[];
   /** The members of groups in their usual order, and with the removed ones last. */
   readonly groups: readonly {
     readonly id: string;
@@ -75,10 +78,23 @@ function linksOf(
       ?.elements()
       .map(({ id }) => id),
   );
-  const constraints = (sectionIn(before, 'constraints')?.elements() ?? []).filter((element) => {
+  const removed = new Set(resources.flatMap(({ id }) => (remaining.has(id) ? [] : id)));
+  const partsOf = (element: Element): Element[] | undefined => {
     const { kind, dependent, primary, sets } = constraintView(element);
-    const isPair = (kind === 'order' || kind === 'colocation') && sets.length === 0;
-    return isPair && !kept.has(element.id) && spared.has(dependent.id) && !remaining.has(primary.id);
+    if (sets.length > 0)
+      return splitSets(
+        element,
+        before,
+        (id) => removed.has(id),
+        (id) => spared.has(id),
+      );
+    const isLink =
+      (kind === 'order' || kind === 'colocation') && spared.has(dependent.id) && !remaining.has(primary.id);
+    return isLink && !kept.has(element.id) ? [] : undefined;
+  };
+  const constraints = (sectionIn(before, 'constraints')?.elements() ?? []).flatMap((element) => {
+    const parts = partsOf(element);
+    return parts ? [[element, positionOf(element), parts] as const] : [];
   });
   const groups = resources.flatMap(({ id, element, members }) => {
     if (element.name !== 'group' || !spared.has(id)) return [];
@@ -86,7 +102,7 @@ function linksOf(
     return { id, usual, cut: usual.toSorted((a, b) => Number(remaining.has(b)) - Number(remaining.has(a))) };
   });
   return {
-    constraints: constraints.map((element) => [element, positionOf(element)]),
+    constraints,
     groups: groups.filter(({ usual, cut }) => usual.join() !== cut.join()),
   };
 }
@@ -94,7 +110,14 @@ function linksOf(
 /** A copy of the CIB in which the resources stop. */
 export function sparingCopy(cib: Element, { ids, links }: SparingStop, token?: string): Element {
   const copy = heldCopy(cib, ids, token);
-  for (const [{ name, id }] of links.constraints) sectionIn(copy, 'constraints')?.child(name, id)?.remove();
+  const section = sectionIn(copy, 'constraints');
+  for (const [element, , parts] of links.constraints) {
+    const present = section?.child(element.name, element.id);
+    // The parts are those of this version.
+    if (!present || (parts.length > 0 && !equal(present, element))) continue;
+    for (const part of parts) section?.insert(part.clone(), positionOf(present));
+    present.remove();
+  }
   for (const { id, usual, cut } of links.groups) reorder(copy, id, usual, cut);
   return copy;
 }
@@ -113,11 +136,18 @@ function reorder(cib: Element, id: string, from: readonly string[], to: readonly
 function withLinks(cib: Element, { constraints, groups }: Links): Element {
   if (constraints.length + groups.length === 0) return cib;
   const copy = withStatus(cib, undefined).clone();
-  const existing = new Set(resourcesIn(copy).map(({ id }) => id));
+  const existing = new Set(referableIds(copy));
   const section = sectionIn(copy, 'constraints');
-  for (const [element, position] of constraints) {
-    const { dependent, primary } = constraintView(element);
-    if (existing.has(dependent.id) && existing.has(primary.id) && !section?.child(element.name, element.id))
+  const restorable = constraints.filter(([element]) => resourcesOf(element).every((id) => existing.has(id)));
+  for (const link of constraints) {
+    for (const part of link[2]) {
+      const present = section?.child(part.name, part.id);
+      // The part that has the constraint's id may be all that the removal has left of it.
+      if (present && (part.id !== link[0].id || (restorable.includes(link) && equal(present, part)))) present.remove();
+    }
+  }
+  for (const [element, position] of restorable) {
+    if (!section?.child(element.name, element.id))
       section?.insert(element.clone(), Math.min(position, section.children.length));
   }
   for (const { id, usual, cut } of groups) reorder(copy, id, cut, usual);

@@ -47,6 +47,11 @@ const REMOVALS = [
   [['group g fs db'], '//group'],
   [['group g fs db', 'order o Mandatory: g app', 'colocation k inf: app g'], '//group | //constraints/*'],
   [['group g fs db app'], "//primitive[@id!='app']"],
+  [['order o Mandatory: fs db app', 'colocation k inf: fs db app'], "//primitive[@id!='app'] | //constraints/*"],
+  [
+    ['primitive last ocf:own:Logged meta target-role=Stopped', 'order o Mandatory: fs db ( app ) last'],
+    "//primitive[@id='fs' or @id='db'] | //resource_set[resource_ref/@id='fs']",
+  ],
 ] as const;
 
 for (const [statements, xpath] of REMOVALS)
@@ -65,6 +70,24 @@ t.test('an interrupted removal puts the constraints and the order of a group bac
   const before = await must('cibadmin -Q -o configuration');
   await must(`mkfifo fs.gate; ${remove("//primitive[@id!='app'] | //rsc_order")}
     cibadmin --replace --xml-file new.xml & exec 3>fs.gate; kill -TERM $!; wait $! || true; rm fs.gate; exec 3>&-; crm_resource --wait`);
+  t.equal(await must('cibadmin -Q -o configuration'), before);
+});
+
+t.test('an interrupted removal puts a constraint with sets back', async (t) => {
+  await configure('primitive last ocf:own:Logged', 'order o Mandatory: fs db app last');
+  const before = await must('cibadmin -Q -o configuration');
+  await must(`mkfifo fs.gate; ${remove("//*[@id='fs' or @id='db']")}
+    cibadmin --replace --xml-file new.xml & exec 3>fs.gate; kill -TERM $!; wait $! || true; rm fs.gate; exec 3>&-; crm_resource --wait`);
+  t.equal(await must('cibadmin -Q -o configuration'), before);
+});
+
+t.test('the undo of the hold puts back what a killed removal has cut', async (t) => {
+  await configure('group g fs app', 'order o Mandatory: db g');
+  const before = await must('cibadmin -Q -o configuration');
+  await must(`mkfifo fs.gate; ${remove("//primitive[@id!='app'] | //rsc_order")}
+    cibadmin --replace --xml-file new.xml & exec 3>fs.gate; kill -KILL $!; wait $! || true; rm fs.gate; exec 3>&-; crm_resource --wait`);
+  const [revision] = (await must('crm cib log | tail -1')).split(' ');
+  await must(`crm -w cib undo ${revision}`);
   t.equal(await must('cibadmin -Q -o configuration'), before);
 });
 
@@ -129,6 +152,15 @@ t.test('an unedited file or shadow copy reverts later changes only on request', 
     await must(`${commit} ${request}`);
     t.equal(await priority('db'), '');
   }
+});
+
+t.test('diff-against merges the first meta attributes of both sides', async (t) => {
+  await configure();
+  await must('pcs resource create bare ocf:pacemaker:Dummy; pcs cluster cib old.xml; cp old.xml new.xml');
+  await must('pcs -f new.xml resource meta bare priority=7; pcs resource meta bare failure-timeout=9');
+  await must('pcs cluster cib-push new.xml diff-against=old.xml');
+  t.match(await must('crm configure show bare'), /meta (?=.*priority=7)(?=.*failure-timeout=9)/);
+  await must('pcs resource delete bare');
 });
 
 t.test('diff-against keeps a later change, and refuses one of the same value', async (t) => {

@@ -85,12 +85,17 @@ t.test('a stop does not wait, and a clone keeps its other instances', async (t) 
 
 t.test('the recovery that waits for the fencing is an effect only of a change that chooses its node', async (t) => {
   const power = POWER.replace('/>', `>${meta('power', { 'resource-stickiness': 10 })}</primitive>`);
-  const lost = { active: { a: 'n3', b: 'n3', power: 'n1', web: 'n2' }, resources: power + SHOP + primitive('web') };
+  const web = primitive('web', meta('web', { 'resource-stickiness': 10 }));
+  const lost = { active: { a: 'n3', b: 'n3', power: 'n1', web: 'n2' }, resources: power + SHOP + web };
   const planned = async (more: Partial<Situation>): Promise<string[]> => {
     const { effects, timed = [] } = await predict(cib(3, lost), cib(3, { ...lost, ...more }), NOW);
     return [...effects, ...timed.flatMap((each) => each.effects)].map(({ what, subject }) => `${what} ${subject}`);
   };
-  t.same(await planned({ resources: primitive('new') + lost.resources }), ['Start new']);
+  for (const node of ['n1', 'n2']) {
+    const resources = primitive('new', meta('new', { priority: 1 })) + lost.resources;
+    const constraints = `<rsc_location id="l" rsc="new" node="${node}" score="9"/>`;
+    t.same(await planned({ resources, constraints }), ['Start new'], `a new load on ${node}`);
+  }
   const later = '<date_expression id="d" operation="gt" start="2026-01-01 05:00:00Z"/>';
   const rule = `<rsc_location id="l" rsc="power"><rule id="r" score="1">${later}</rule></rsc_location>`;
   t.same(await planned({ constraints: rule }), []);
