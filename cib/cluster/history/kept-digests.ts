@@ -39,9 +39,11 @@ export function digestTask(entry: Element): string {
  */
 export function comparedTask(resource: Resource, node: Node, entry: Element): string {
   const task = digestTask(entry);
-  if (task === (entry.get('operation') ?? '')) return task;
-  const { all } = calculateDigests(resource, node, { task: 'start', intervalMs: 0 });
-  return all === entry.get('op-digest') ? 'start' : task;
+  const isDigestOf = (other: string): boolean =>
+    calculateDigests(resource, node, { task: other, intervalMs: 0 }).all === entry.get('op-digest');
+  if (task !== (entry.get('operation') ?? '')) return isDigestOf('start') ? 'start' : task;
+  // Pacemaker's entry has the digests of the demotion itself, which show at least the changes since then.
+  return isSoundDemotion(entry) && entry.has('op-digest') && !isDigestOf('demote') ? 'start' : task;
 }
 
 /** If `entry` is a demotion, gives it the digests of the entry that it replaces. */
