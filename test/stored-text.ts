@@ -43,7 +43,13 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'daemon/controller/driver.ts',
     'lib/agents/alerts/recipients.ts',
   ],
-  ['rewrites or merges the stored text', 'cib/upgrade/', 'cib/merge/', 'lib/editing/secrets/'],
+  [
+    'rewrites or merges the stored text',
+    'cib/upgrade/',
+    'cib/merge/',
+    'cib/references/table.ts',
+    'lib/editing/secrets/',
+  ],
   [
     'parses or prints the stored text',
     'shell/syntax/',
