@@ -80,6 +80,7 @@ class EmptyResource implements ResourceBase {
   readonly actionsByTask: ResourceBase['actionsByTask'] = new Map();
   actionChanges: ResourceBase['actionChanges'] = 0;
   restarting: ResourceBase['restarting'] = false;
+  parameterChange: ResourceBase['parameterChange'] = undefined;
   reload: ResourceBase['reload'] = false;
   visited: ResourceBase['visited'] = false;
 

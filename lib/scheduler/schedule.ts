@@ -90,11 +90,12 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], corre
 }
 
 /**
- * A node can be unfenced once its resources have stopped, a resource can move on once its migration has ended, and a
- * replica can be promoted once the intended primary has started.
+ * A node can be unfenced once its resources have stopped, a resource can move on or reload once its migration has
+ * ended, and a replica can be promoted once the intended primary has started.
  * @param fences the end of the fencing will start a transition, and a recheck would repeat one that keeps failing
  */
-function needsSequel({ task, pseudo, node, resource }: Action, fences: boolean): boolean {
+function needsSequel({ task, pseudo, node, resource, migrationAbort }: Action, fences: boolean): boolean {
+  if (resource?.parameterChange === 'reload' && (task === 'migrate_from' || migrationAbort)) return true;
   if (task === 'start') return !fences && !pseudo && resource !== undefined && delaysPromotion(resource);
   if (task === 'stop') return !pseudo && node?.staysFenced === true;
   if (task !== 'migrate_from' || !resource?.migrationTarget) return false;

@@ -15,6 +15,12 @@ import { Execution, Exit } from './operation.js';
 const DIGESTS_FROM = 'digests-from';
 const DIGESTS = ['op-digest', 'op-restart-digest', 'op-force-restart', 'op-secure-digest', 'op-secure-params'];
 
+/**
+ * Meta-attribute of a `migrate_from` whose resource has yet to be reloaded. Its entry then gets an `op-digest` that
+ * matches no parameters.
+ */
+export const RELOAD_DUE = 'reload_due';
+
 /** The non-recurring operations whose digests show the parameters of a running resource. */
 export const DIGEST_TASKS = /^(?:monitor|start|promote|migrate_from)$/i;
 

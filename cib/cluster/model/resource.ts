@@ -118,6 +118,8 @@ export interface ResourceBase {
   actionChanges: number;
   restarting: boolean;
   reload: boolean;
+  /** With safeguards: the action that a changed parameter needs. Unlike `reload`, a stop does not cancel it. */
+  parameterChange: 'restart' | 'reload' | undefined;
   visited: boolean;
 }
 

@@ -1,4 +1,5 @@
 import { digestedParameters, digestOf, entryIds } from '../../../cib/cluster/history/entry.js';
+import { RELOAD_DUE } from '../../../cib/cluster/history/kept-digests.js';
 import { Execution, Exit, MAY_BE_ACTIVE } from '../../../cib/cluster/history/operation.js';
 import { FEATURE_SET } from '../../../cib/document/empty.js';
 import { toXmlText } from '../../../cib/xml/characters.js';
@@ -74,7 +75,8 @@ export function historyEntries(
     if (value !== undefined) flat.push(name, value);
   }
   const parameters = digestedParameters(attributes);
-  flat.push('op-digest', recentDigestOf(parameters));
+  const isReloadDue = attributes.has(`CRM_meta_${RELOAD_DUE}`) && status === 'done' && !failed;
+  flat.push('op-digest', isReloadDue ? RELOAD_DUE : recentDigestOf(parameters));
   for (const [name, value] of traitDigests(parameters, interval, traits)) flat.push(name, value);
   const ids = entryIds({ resource, task, interval, failed, attributes });
   return ids.map((id) => new Element('lrm_rsc_op', ['id', id].concat(flat)));

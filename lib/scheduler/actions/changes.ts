@@ -148,6 +148,7 @@ function handleConfig(resource: Resource, node: Node, operation: Element): boole
 
 function forceRestart(resource: Resource, task: string, intervalMs: number, node: Node): void {
   resourceAction(resource, task, undefined, false, { intervalMs }).reason = 'resource definition change';
+  if (task === 'start' && resource.cluster.safeguards) resource.parameterChange = 'restart';
   unfenceAgain(resource, node, 'Device parameters changed');
 }
 
@@ -159,6 +160,7 @@ function reload(resource: Resource, node: Node): void {
     return;
   }
   resource.reload = true;
+  if (resource.cluster.safeguards) resource.parameterChange ??= 'reload';
   const action = resourceAction(resource, 'reload-agent', node, false);
   action.reason ??= 'resource definition change';
   const flags = OrderingFlag.ordered | OrderingFlag.thenCancelsFirst;

@@ -1,3 +1,4 @@
+import { RELOAD_DUE } from '../../../cib/cluster/history/kept-digests.js';
 import { mayOutlastFencing } from '../../../cib/cluster/late-migrations.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -13,6 +14,8 @@ import { findActions } from './find.js';
 export function canMigrate(resource: Resource, current: Node | undefined): boolean {
   const { migratable, managed, failed, startPending, assigned } = resource;
   if (!migratable || !managed || failed || startPending) return false;
+  // A migration would replace the restart, and record the new parameters without applying them.
+  if (resource.parameterChange === 'restart') return false;
   return current !== undefined && !current.unclean && assigned !== undefined && canReceive(assigned);
 }
 
@@ -62,6 +65,7 @@ export function migrate(resource: Resource, current: Node): void {
     if (!resource.isRemoteConnection) to.setMeta('record-pending', 'true');
   }
   addNodes(from, current, assigned);
+  if (resource.parameterChange === 'reload') from.setMeta(RELOAD_DUE, 'true');
   if (mayOutlastFencing(resource, current)) for (const half of [to, from]) half?.setMeta(RECORD_MIGRATION, 'true');
 }
 

@@ -37,9 +37,9 @@ export const metaAttributes = (id: string, values: Settings): Request =>
 
 export const targetRole = (id: string, role: string): Request => metaAttributes(id, { 'target-role': role });
 
-/** The simulated agent needs a restart for a new `state`, and reloads nothing else. */
-export const parameter = (id: string, value: number): Request => ({
-  ...changeResource(id, pairs('instance_attributes', `${id}-parameters`, { state: value })),
+/** The simulated agent needs a restart for a new `state`, and reloads any other parameter. */
+export const parameter = (id: string, value: number, name = 'state'): Request => ({
+  ...changeResource(id, pairs('instance_attributes', `${id}-parameters`, { [name]: value })),
   // The schema, which is not simulated, would refuse a primitive without an agent.
   options: { canCreate: false },
 });

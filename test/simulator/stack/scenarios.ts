@@ -7,6 +7,7 @@ import { AVAILABILITY } from './scenarios/availability.js';
 import { BUILT_IN } from './scenarios/built-in.js';
 import { BUNDLES } from './scenarios/bundles.js';
 import { CARRIED_ACTIONS } from './scenarios/carried-actions.js';
+import { CHANGED_MIGRATIONS } from './scenarios/changed-migrations.js';
 import { DESTINATIONS } from './scenarios/destinations.js';
 import { FENCER } from './scenarios/fencer.js';
 import { FENCING } from './scenarios/fencing.js';
@@ -37,6 +38,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...FENCER,
   ...LATE_FENCING,
   ...LATE_MIGRATIONS,
+  ...CHANGED_MIGRATIONS,
   ...OPERATIONS,
   ...PASSED_FAILURES,
   ...AVAILABILITY,
