@@ -14,7 +14,7 @@ import { isActive } from '../../os/processes/services.js';
 import { configure } from '../configure.js';
 import { localCib, requireCib } from './cluster.js';
 import { arrangeLoginTo, useAddress } from './logins.js';
-import { releaseSeconds } from './ticket-release.js';
+import { acquireAfterNote, releaseSeconds } from './ticket-release.js';
 
 /** Sets up booth for a geo cluster, whose tickets decide which site runs a resource. */
 
@@ -81,10 +81,7 @@ export function initGeo(setup: Setup, geo: Geo): Promise<void> {
       if ((await runner.read(undefined, path)) && !(await confirm(`This will overwrite ${path} - continue?`)))
         return undefined;
     const acquireAfter = releaseSeconds(await requireCib(setup), geo.tickets, setup.context.now().getTime());
-    if (geo.tickets.length > 0)
-      setup.note(
-        `Another site takes an expired ticket after ${acquireAfter}s (acquire-after): raise that if resources get longer stop timeouts`,
-      );
+    if (geo.tickets.length > 0) setup.note(acquireAfterNote(acquireAfter));
     return new Map([
       [KEY, randomBytes(64)],
       [CONFIG, Buffer.from(boothConf(geo, acquireAfter))],

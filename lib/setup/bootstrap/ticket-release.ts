@@ -44,3 +44,6 @@ export function releaseSeconds(cib: Element, tickets: readonly string[], now: nu
   );
   return stops + secondsOf(optionValue(cib, 'fencing-timeout', now));
 }
+
+export const acquireAfterNote = (seconds: number): string =>
+  `Another site takes an expired ticket after ${seconds}s (acquire-after): raise that if resources get longer stop timeouts`;

@@ -49,7 +49,11 @@ const LOCAL: readonly Exercise[] = [
   runs('booth ticket grant T 127.0.0.1 --name geo', 'booth grant -s 127.0.0.1 -c geo T'),
   runs('booth ticket revoke T 127.0.0.1 --name geo', 'booth revoke -s 127.0.0.1 -c geo T'),
   ['pcs status booth --name geo', /^TICKETS:\nbooth list\n+PEERS:\nbooth peers\n+DAEMON STATUS:\nbooth status/],
-  ['pcs booth ticket add T odd=1 --name geo --force', 'pcs booth config --name geo', /ticket = "T"\n +odd = 1/],
+  [
+    'pcs booth ticket add T odd=1 --name geo --force',
+    'pcs booth config --name geo',
+    /ticket = "T"\n +acquire-after = 80\n +odd = 1/,
+  ],
   ['pcs booth ticket delete T --name geo', 'pcs booth config --name geo', butNot(/site/, /ticket/)],
   ['pcs booth status --name geo', 'cat $HOME/ran', /booth peers -c geo/],
   ['pcs booth enable-authfile --name geo', 'pcs booth config --name geo', /enable-authfile = yes/],

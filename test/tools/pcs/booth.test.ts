@@ -112,3 +112,22 @@ t.test('on a node of a site that does not run booth itself', async (t) => {
   t.match(await booth('delete --name=other --no-stop --future'), { code: 0 });
   t.same(cib.text.match(/booth-\w+-group/g), ['booth-booth-group']);
 });
+
+t.test('a ticket of an installed configuration gets an acquire-after', async (t) => {
+  const cib = new CibFile({
+    resources:
+      '<primitive id="db" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="db-stop" name="stop" interval="0" timeout="300s"/></operations></primitive>',
+  });
+  t.teardown(() => cib.remove());
+  const added = async (options: string, CIB_file: string) => {
+    writeFileSync(config, BEFORE);
+    const env = { PCS_SETTINGS_booth_config_dir: directory, CIB_file };
+    const { code, stderr } = await pcs(`booth ticket add B ${options}`.trim(), { env });
+    t.equal(code, 0, stderr);
+    return readFileSync(config, 'utf8').slice(BEFORE.length).replace('ticket = "B"\n', '') + stderr;
+  };
+  t.match(await added('expire=9', cib.path), /^ {2}acquire-after = 360\n {2}expire = 9\n.*after 360s/);
+  t.match(await added('', join(directory, 'absent.xml')), /^ {2}acquire-after = 80\nWarning: .*default timeouts/);
+  t.equal(await added('acquire-after=0', cib.path), '  acquire-after = 0\n');
+  t.equal(await added('mode=Manual', cib.path), '  mode = manual\n');
+});

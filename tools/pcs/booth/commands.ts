@@ -60,7 +60,7 @@ export const BOOTH: Noun = {
       commands: {
         add: {
           syntax: '<ticket> [<name>=<value>...]',
-          help: 'Add a ticket to the configuration. booth(8) lists its options.',
+          help: 'Add a ticket to the configuration. booth(8) lists its options. Without --booth-conf, acquire-after defaults to the time that the resources of this cluster may need to stop.',
           options: ['force', ...FILE_OPTIONS],
           run: addTicket,
         },

@@ -1,3 +1,6 @@
+import { emptyCib } from '../../../cib/document/empty.js';
+import { CibError } from '../../../cib/result/error.js';
+import { acquireAfterNote, releaseSeconds } from '../../../lib/setup/bootstrap/ticket-release.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { argsAfter, byUniqueKeyword, pairs } from '../cli/words.js';
@@ -35,10 +38,10 @@ export function setup(words: readonly string[], context: PcsContext): void {
 }
 
 /** `pcs booth ticket add` */
-export function addTicket(words: readonly string[], context: PcsContext): void {
+export async function addTicket(words: readonly string[], context: PcsContext): Promise<void> {
   const [name, ...rest] = words;
   if (name === undefined) throw new CommandLineError();
-  const options = pairs(rest);
+  const options = new Map(pairs(rest));
   const files = boothFiles(context);
   const lines = readBooth(files);
   checkTicketName(context.reports, name);
@@ -47,11 +50,25 @@ export function addTicket(words: readonly string[], context: PcsContext): void {
   }
   checkTicketOptions(context, options);
   context.reports.check();
+  // A manual ticket does not expire, and a file of --booth-conf may be for another cluster.
+  if (files.installed && !options.has('acquire-after') && options.get('mode')?.toLowerCase() !== 'manual')
+    options.set('acquire-after', String(await acquireAfterSeconds(context, name)));
   const values = sortedPairs(options).map(([key, value]) => ({
     key,
     value: key === 'mode' ? value.toLowerCase() : value,
   }));
   saveBooth(files, [...lines, { key: 'ticket', value: name, options: values }]);
+}
+
+/** Booth's default is 0, with which one site starts a ticket's resources while the other still stops them. */
+async function acquireAfterSeconds(context: PcsContext, ticket: string): Promise<number> {
+  const workspace = await context.workspace().catch((error: unknown) => {
+    if (!(error instanceof Refused || error instanceof CibError)) throw error;
+  });
+  const seconds = releaseSeconds(workspace?.cib ?? emptyCib(), [ticket], context.world.now().getTime());
+  if (workspace) context.reports.info(acquireAfterNote(seconds));
+  else context.reports.warning(`Unable to read the CIB, so default timeouts are assumed. ${acquireAfterNote(seconds)}`);
+  return seconds;
 }
 
 function checkTicketOptions({ reports }: PcsContext, options: ReadonlyMap<string, string>): void {
