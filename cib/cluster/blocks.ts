@@ -107,15 +107,12 @@ function* uncertainResources({ failedOperations, resourcesById }: Cluster): Iter
     const isProbe = isProbeEntry(entry);
     const cause = isProbe ? 'its agent cannot probe it' : 'both its stop and its probe have failed';
     const scope = `--resource ${resource} --node ${node}`;
-    // Any cleanup repeats the probe, and one that fails outright leads to another stop.
-    const otherwise = isProbe
-      ? `Or stop it by hand and run: crm_resource --cleanup --force ${scope}`
-      : `A cleanup before that repair repeats the stop, whose failure can get ${node} fenced`;
+    const otherwise = isProbe ? `. Or stop it by hand and run: crm_resource --cleanup --force ${scope}` : '';
     yield {
       kind: 'may-be-active',
       resource: withoutInstance(id),
       text: `${resource} is blocked, and may still run on ${node}: it was started there, and ${cause}`,
-      release: `Repair its software or parameters and run: crm_resource --cleanup ${scope}. ${otherwise}`,
+      release: `Repair its software or parameters and run: crm_resource --cleanup ${scope}${otherwise}`,
     };
   }
 }

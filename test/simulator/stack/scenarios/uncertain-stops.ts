@@ -158,10 +158,35 @@ export const UNCERTAIN_STOPS: Readonly<Record<string, Scenario>> = {
   'a resource is blocked if its stop and its probe both fail with the new parameters': {
     features,
     async play(run) {
+      const { site } = run;
       const home = await failAfterChange(run, { stop: Exit.error, monitor: Exit.error });
-      assert.doesNotMatch(await logOf(run, OBSERVATION_MS), /Requesting fencing/);
-      assert.deepEqual(run.site.reality.places('x'), [home]);
-      assert.match(await statusOf(run), new RegExp(`A cleanup before that repair .* can get ${home} fenced`));
+      for (const retry of [() => {}, () => cleanUp(site), () => refresh(site, 'x')]) {
+        void retry();
+        assert.doesNotMatch(await logOf(run, OBSERVATION_MS), /Requesting fencing/);
+        assert.deepEqual(site.reality.places('x'), [home]);
+        assert.match(await statusOf(run), new RegExp(`x is blocked, and may still run on ${home}`));
+      }
+      site.fault = () => false;
+      answer(site, () => undefined);
+      void cleanUp(site);
+      await run.pass(20_000);
+      assert.doesNotMatch(await statusOf(run), /is blocked/);
+      assert.equal(site.reality.places('x').length, 1);
+    },
+  },
+  'a failed stop gets a node fenced again once a probe has ended the block': {
+    features,
+    async play(run) {
+      const { site } = run;
+      const home = await failAfterChange(run, { stop: Exit.error, monitor: Exit.error });
+      await run.pass(20_000);
+      answer(site, (node, { action }) => (node === home && action === 'stop' ? Exit.error : undefined));
+      void cleanUp(site);
+      await run.pass(20_000);
+      run.oracle.fencing.blame(home);
+      run.faults.rebootsFencedNodes = false;
+      void site.change(site.dc, parameter('x', 2));
+      assert.match(await logOf(run, 20_000), new RegExp(`${home} is fenced`));
     },
   },
   'a node is fenced if it cannot stop what the new parameters have started': {
