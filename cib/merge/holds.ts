@@ -126,7 +126,7 @@ export function withoutEndedHolds(before: Element, after: Element): Element {
 }
 
 /** A copy without the holds that have ended since it was made. If they were restored, no command would release them. */
-export function withoutStaleHolds(copy: Element, current: Element): Element {
+export function withoutStaleHolds(copy: Element, current: Element, isKept?: (pair: Element) => boolean): Element {
   const activeTokens = new Set(holdsIn(current).map((pair) => (hasPlaces(pair) ? undefined : tokenOf(pair))));
-  return withoutHolds(copy, (pair) => isTemporary(pair) && !activeTokens.has(tokenOf(pair)));
+  return withoutHolds(copy, (pair) => isTemporary(pair) && !activeTokens.has(tokenOf(pair)) && !isKept?.(pair));
 }

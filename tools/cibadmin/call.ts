@@ -106,7 +106,9 @@ export class CibCall {
       return { value: { xml: await withTimeout(timeoutMs, client.queryText(request)) } };
     // The timeout is that of each call. It must not end the command while removed resources stop.
     const timed = withCall(client, (each) => withTimeout(timeoutMs, client.call(each)));
-    const { output, upgrade } = await gatedClient(timed, this.context, { force: this.args.has('force') }).call(request);
+    const isRestore = request.operation === 'replace' && client.backend === 'live';
+    const sent = isRestore ? await (await import('./holds.js')).withoutEndedRestarts(timed, request) : request;
+    const { output, upgrade } = await gatedClient(timed, this.context, { force: this.args.has('force') }).call(sent);
     if (upgrade && upgrade.length > 0) {
       const { reportUpgrade } = await import('../../lib/command/upgrade-report.js');
       reportUpgrade(upgrade, this.context);

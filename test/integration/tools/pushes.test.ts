@@ -142,3 +142,14 @@ t.test('diff-against keeps a later change, and refuses one of the same value', a
   await must(`${push} --force`);
   t.equal(await priority('db'), '2\n');
 });
+
+t.test('a backup from the middle of a restart stops nothing, and starts nothing that was stopped since', async (t) => {
+  await configure();
+  const during = await must(`mkfifo db.gate; crm resource restart db & exec 3>db.gate
+    cibadmin -Q -o resources | tee backup.xml; rm db.gate; exec 3>&-; wait $!`);
+  t.match(during, 'held-for');
+  const RESTORE = 'cibadmin --replace -o resources --xml-file backup.xml; crm_resource --wait; echo *.state';
+  t.match(await must(RESTORE), 'db.state');
+  t.notMatch(await must(`crm -w resource stop db; ${RESTORE}`), 'db.state');
+  t.match(await must('crm -w resource start db; echo *.state'), 'db.state');
+});
