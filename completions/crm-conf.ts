@@ -1,6 +1,6 @@
 /** The reference page of crm.conf, from the table of preferences. */
 import type { Preference } from '../shell/preferences/preference.js';
-import { PREFERENCES } from '../shell/preferences/table.js';
+import { PREFERENCES, SAFETY_OPTIONS } from '../shell/preferences/table.js';
 import { code, escaped, inlineCode, table } from './markdown.js';
 
 const INTRODUCTION = [
@@ -14,8 +14,11 @@ const INTRODUCTION = [
   "`crm options set core.wait yes` writes the user's file, and `crm options show all` lists the current values. " +
     '`ignore_advice` is read only from the two files, whose entries apply together. ' +
     'So is `obscure_pattern` for previews, the journal and the web UI: **`-o` does not mask there.** ' +
-    'An invalid choice, boolean or timeout in a file is ignored with a warning. ' +
-    'Options that have no effect are accepted for compatibility with crmsh.',
+    'Unknown options, and those that have no effect, are accepted for compatibility with crmsh.',
+  'Commands that change the cluster are refused while a file has a syntax error, or an invalid value of ' +
+    `${SAFETY_OPTIONS.map((name) => inlineCode(name.replace('core.', ''))).join(', ')}. ` +
+    'Correct the file, or override the value with `crm options set` or `-o`. ' +
+    'Any other invalid choice, boolean or timeout is ignored with a warning.',
 ];
 
 const listed = (values: readonly string[] = []): string => values.map(inlineCode).join(', ');

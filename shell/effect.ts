@@ -35,3 +35,6 @@ const EFFECTS = {
 export const allowanceOf = (effect: Effect): Allowance => EFFECTS[effect];
 
 export const onlyReports = (effect: unknown): boolean => effect === 'reads' || effect === 'inspects';
+
+/** Whether it may write more than the user's own files. */
+export const changesCluster = (effect: Effect): boolean => !['none', 'copies'].includes(EFFECTS[effect].writes);

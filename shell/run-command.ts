@@ -4,7 +4,7 @@ import { reportSuccess } from '../lib/command/success.js';
 import { admit } from './admit.js';
 import { HELP_OUTPUT } from './answer/help.js';
 import { withActualIds } from './clone-ids.js';
-import { type Effect, onlyReports } from './effect.js';
+import { changesCluster, type Effect, onlyReports } from './effect.js';
 import { type Arguments, readArguments } from './grammar/take-options.js';
 import type { Word } from './grammar/words.js';
 import { throwIfInterrupted } from './interruption.js';
@@ -57,6 +57,7 @@ export async function runCommand(
   // Only the arguments show that a line such as `resource param ID show NAME` is a query.
   if (session.answer && onlyReports(effect)) session.answer.changed = changedBefore;
   admit(session, effect);
+  if (changesCluster(effect)) (await session.preferences()).requireSafetyOptions();
   await prepare(session, command, effect);
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];

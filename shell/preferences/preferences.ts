@@ -6,7 +6,16 @@ import { readValues, type Values } from '../../lib/command/ini-file.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { readIfReadable } from '../../lib/os/fs/read.js';
 import { checkValue, defaultOf, type Preference } from './preference.js';
-import { PREFERENCES } from './table.js';
+import { PREFERENCES, SAFETY_OPTIONS } from './table.js';
+
+/** The options of one file. */
+interface Stored {
+  readonly values: Values;
+  /** For each option whose value is invalid, the error. */
+  readonly invalid: ReadonlyMap<string, string>;
+}
+
+const noOptions = (): Stored => ({ values: new Map(), invalid: new Map() });
 
 /** The user's options. In order of precedence: the command line, the user's file, the system's file, the defaults. */
 export class Preferences {
@@ -16,8 +25,8 @@ export class Preferences {
 
   private constructor(
     private readonly env: Environment,
-    private readonly system: Values,
-    private user: Values,
+    private readonly system: Stored,
+    private user: Stored,
     /** The error that made the files unusable. */
     private readonly fault?: CibError,
   ) {}
@@ -34,14 +43,29 @@ export class Preferences {
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       onError(error);
-      return new Preferences(env, new Map(), new Map(), error);
+      return new Preferences(env, noOptions(), noOptions(), error);
     }
   }
 
   /** @throws CibError `EINVAL` if there is no such option */
   get(name: string): string {
     const preference = this.find(name);
-    return this.user.get(name) ?? this.system.get(name) ?? defaultOf(preference, this.env);
+    return this.user.values.get(name) ?? this.system.values.get(name) ?? defaultOf(preference, this.env);
+  }
+
+  /** @throws CibError `EINVAL` if a mistake in a file hides the intended value of a safety option */
+  requireSafetyOptions(): void {
+    if (this.fault)
+      throw new CibError('EINVAL', `cannot read the options: ${this.fault.located}; nothing was run. Correct the file`);
+    for (const name of SAFETY_OPTIONS) {
+      if (this.user.values.has(name)) continue;
+      const error = this.user.invalid.get(name) ?? this.system.invalid.get(name);
+      if (error === undefined) continue;
+      throw new CibError(
+        'EINVAL',
+        `invalid ${name} in crm.conf: ${error}; nothing was run. Correct the file, or run: crm options set ${name} VALUE`,
+      );
+    }
   }
 
   isOn(name: string): boolean {
@@ -51,7 +75,7 @@ export class Preferences {
   /** @throws CibError `EINVAL` if there is no such option, or it cannot have this value */
   set(name: string, value: string): void {
     checkValue(this.find(name), value, this.env);
-    this.user.set(name, value);
+    this.user.values.set(name, value);
     this.unsaved.set(name, value);
     this.overrides.delete(name);
   }
@@ -59,7 +83,7 @@ export class Preferences {
   /** As `set`, but for this run only. */
   override(name: string, value: string): void {
     checkValue(this.find(name), value, this.env);
-    this.user.set(name, value);
+    this.user.values.set(name, value);
     this.overrides.set(name, value);
   }
 
@@ -70,7 +94,7 @@ export class Preferences {
 
   /** Names of options that a file or the user has set, sorted. */
   get configured(): string[] {
-    const names = new Set([...this.system.keys(), ...this.user.keys()]);
+    const names = new Set([...this.system.values.keys(), ...this.user.values.keys()]);
     return PREFERENCES.map(({ name }) => name).filter((name) => names.has(name));
   }
 
@@ -78,7 +102,7 @@ export class Preferences {
   reset(): void {
     this.unsaved.clear();
     this.overrides.clear();
-    this.user = this.fault ? new Map() : validValues(readUserValues(this.env), () => {});
+    this.user = this.fault ? noOptions() : validValues(readUserValues(this.env), () => {});
   }
 
   /**
@@ -112,8 +136,9 @@ const withStandardNames = (values: Values): Values =>
 /** Programs and directories are not checked, because a shared file may name some that this host lacks. */
 const CHECKED_KINDS = ['boolean', 'choice', 'seconds'];
 
-function validValues(stored: Values, warn: (text: string) => void): Values {
+function validValues(stored: Values, warn: (text: string) => void): Stored {
   const values = withStandardNames(stored);
+  const invalid = new Map<string, string>();
   for (const [name, value] of values) {
     const preference = preferenceNamed(name);
     if (!preference || !CHECKED_KINDS.includes(preference.kind)) continue;
@@ -124,7 +149,8 @@ function validValues(stored: Values, warn: (text: string) => void): Values {
       if (!(error instanceof CibError)) throw error;
       warn(`crm.conf: ignoring ${name}: ${error.message}`);
       values.delete(name);
+      invalid.set(name, error.message);
     }
   }
-  return values;
+  return { values, invalid };
 }

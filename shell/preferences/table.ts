@@ -169,3 +169,18 @@ const REPORT: readonly Preference[] = [
 export const standardColor = (what: string): string => STYLES.find(({ name }) => name === `color.${what}`)?.value ?? '';
 
 export const PREFERENCES: readonly Preference[] = [...CORE, ...PATHS, ...STYLES, ...REPORT];
+
+/** If an invalid value of one of these were ignored, a laxer one could apply. */
+export const SAFETY_OPTIONS: readonly string[] = [
+  'core.check_frequency',
+  'core.check_mode',
+  'core.delete_running',
+  'core.force',
+  'core.keep_going',
+  'core.manage_children',
+  'core.no_generating_ssh_key',
+  'core.no_ssh',
+  'core.safe_operations',
+  'core.skill_level',
+  'core.wait',
+];
