@@ -82,11 +82,12 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       log: this.log,
       now: () => this.now,
       send: (message) => this.send(message),
+      levels: (target) => this.topology.levelsOf(target, this.configuration.hasAttribute),
     });
   }
 
   get deadline(): number | undefined {
-    return earliest(this.local.deadline, this.heartbeatDeadline);
+    return earliest(this.local.deadline, this.delegate.searches.deadline, this.heartbeatDeadline);
   }
 
   /**
@@ -120,6 +121,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       case 'tick':
         if (now >= (this.heartbeatDeadline ?? Infinity)) this.heartbeat(now);
         this.local.tick(now);
+        this.delegate.searches.tick(now);
         break;
       case 'fence':
         this.requestFencing(event);

@@ -2,7 +2,7 @@
 
 const QUERIES: ReadonlySet<string> = new Set(['list', 'monitor', 'status']);
 /** A working device answers within this time. Some allow one session only, and are slow to notice that it was cut. */
-const QUERY_GRACE_MS = 5000;
+export const QUERY_GRACE_MS = 5000;
 
 export interface Contender {
   readonly action: string;

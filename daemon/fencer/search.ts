@@ -26,6 +26,13 @@ export interface DeviceQuery {
   readonly isForFencing?: boolean;
 }
 
+/** Ids of devices, in the order in which they were registered. */
+export interface SearchState {
+  readonly capable: readonly string[];
+  /** Those whose metadata, `list` or `status` is still awaited. */
+  readonly undecided: readonly string[];
+}
+
 /** Whether a device can fence a target, or the agent action that decides it. */
 type Eligibility =
   | { readonly kind: 'known'; readonly can: boolean; readonly why: string }
@@ -33,7 +40,7 @@ type Eligibility =
 
 /**
  * Find the local devices that can fence a target. That may take a `list` or `status`, so the result is asynchronous.
- * @param found ids of devices, in the order in which they were registered
+ * @param onProgress called whenever a device is decided, and at least once; finally with no undecided device
  */
 export function findDevices(
   local: LocalDevices,
@@ -41,18 +48,21 @@ export function findDevices(
   query: DeviceQuery,
   log: LocalOutput['log'],
   now: number,
-  found: (devices: readonly string[]) => void,
+  onProgress: (state: SearchState) => void,
 ): void {
   const { target, action, timeout, isForFencing } = query;
   const devices = [...local.devices.values()];
   const capable = new Set<string>();
-  let pendingChecks = devices.length;
+  const undecided = new Set(local.devices.keys());
+  const report = () =>
+    onProgress({ capable: [...local.devices.keys()].filter((id) => capable.has(id)), undecided: [...undecided] });
   const record = (id: string, can: boolean, why: string) => {
     log('info', `${id} is${can ? '' : ' not'} eligible to fence (${action}) ${target}: ${why}`);
     if (can) capable.add(id);
-    if (--pendingChecks === 0) found([...local.devices.keys()].filter((one) => capable.has(one)));
+    undecided.delete(id);
+    report();
   };
-  if (devices.length === 0) found([]);
+  if (devices.length === 0) report();
   const check = (device: Device, now: number): void => {
     if (confusesTarget(device, target, local.nodes)) {
       record(device.id, false, 'pcmk_host_map gives the port of that name to another node');

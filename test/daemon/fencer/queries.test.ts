@@ -1,6 +1,6 @@
 import t from 'tap';
 import { LocalDevices } from '../../../daemon/fencer/local.js';
-import { Fencers } from './fencers.js';
+import { Fencers, type Setup } from './fencers.js';
 
 t.test('a query that is mapped to fencing fails without running the agent', async (t) => {
   for (const action of ['monitor', 'list', 'status']) {
@@ -97,3 +97,50 @@ t.test("a running agent does not extend the time for the peers' replies, which d
   await fencers.host.timeline.play(60_000);
   t.match(fencers.log.join(), /All nodes failed, or are unable, to fence target; last error: no route/);
 });
+
+const GOOD = { pcmk_host_list: 'n3' };
+const BROKEN = { ...GOOD, fails: 'reboot', pcmk_reboot_retries: '1' };
+
+/** The switching actions and the result of a fencing with a timeout of 60 s, each after its time in seconds. */
+async function fencingWith(setup: Setup): Promise<string[]> {
+  const fencers = new Fencers();
+  for (const id of [1, 2]) await fencers.start(id);
+  fencers.configure(setup);
+  await fencers.host.timeline.play(10);
+  fencers.fence({ timeout: 60_000 });
+  await fencers.host.timeline.play(400_000);
+  return fencers.events.filter((event) => !/ list| status/.test(event)).map((event) => event.replace(/ n\d/g, ''));
+}
+
+for (const [check, action] of [
+  ['dynamic-list', 'list'],
+  ['status', 'status'],
+]) {
+  const slow = (seconds: number) => ({
+    pcmk_host_check: `${check}`,
+    lists: 'n3',
+    [`takes_${action}`]: `${seconds}`,
+    [`pcmk_${action}_timeout`]: '300',
+  });
+  const hung = slow(1000);
+
+  t.test(`a hung ${action} does not hold up the other devices`, async (t) => {
+    t.same(await fencingWith({ devices: { hung, good: GOOD } }), ['10 good reboot', '10 success']);
+    t.same(await fencingWith({ devices: { hung, good: GOOD }, levels: ['good'] }), ['5 good reboot', '5 success']);
+    t.same(
+      await fencingWith({ devices: { hung, good: GOOD }, levels: ['hung', 'good'] }),
+      ['60 good reboot', '60 success'],
+      'the device of a level has the whole timeout',
+    );
+  });
+
+  t.test(`a device with a slow ${action} is still used`, async (t) => {
+    const used = async (setup: Setup) => (await fencingWith(setup)).map((event) => event.replace(/^\d+ /, ''));
+    const alone = ['slow reboot', 'success'];
+    t.same(await used({ devices: { slow: slow(30) } }), alone);
+    t.same(await used({ devices: { slow: slow(2), good: GOOD } }), alone, 'in its turn');
+    t.same(await used({ devices: { slow: slow(30), good: GOOD }, levels: ['slow', 'good'] }), alone, 'at its level');
+    for (const broken of [BROKEN, { ...BROKEN, pcmk_reboot_timeout: '5' }])
+      t.same(await used({ devices: { broken, slow: slow(30) } }), ['broken reboot', ...alone], 'after a failure');
+  });
+}

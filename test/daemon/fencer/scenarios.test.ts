@@ -671,7 +671,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'an unverified device is used once the device query has timed out': {
     up: [1, 2],
     devices: { a: { pcmk_reboot_timeout: '60' }, b: { ...DYNAMIC, takes_list: '99', pcmk_list_timeout: '100' } },
-    constraints: ban('b', 'n1'),
+    constraints: ban('b', 'n1') + ban('a', 'n2'),
     events: '0 n2 b list, 24 n1 a reboot n3, 24 success',
   },
 };
