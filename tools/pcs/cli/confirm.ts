@@ -12,3 +12,6 @@ export function requireYes(context: PcsContext, warning: string): void {
   context.reports.forceableError(warning, 'yes', context.has('yes') || context.has('force'));
   context.reports.check('');
 }
+
+/** On its own, --force is the old spelling of --yes, so it must not override another check as well. */
+export const isForcedBeyondYes = (context: PcsContext): boolean => context.has('force') && context.has('yes');

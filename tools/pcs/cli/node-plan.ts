@@ -8,6 +8,7 @@ import {
   planOnLiveNodes,
 } from '../../../lib/editing/impact.js';
 import type { PcsResult } from './command.js';
+import { isForcedBeyondYes } from './confirm.js';
 import type { PcsContext } from './context.js';
 
 async function planOf({ world }: PcsContext, command: NodeCommand): Promise<NodePlan> {
@@ -16,7 +17,7 @@ async function planOf({ world }: PcsContext, command: NodeCommand): Promise<Node
 }
 
 export async function dryRunOnNodes(context: PcsContext, command: NodeCommand): Promise<PcsResult> {
-  if (command.kind === 'confirm' && !context.has('force'))
+  if (command.kind === 'confirm' && !isForcedBeyondYes(context))
     for (const node of command.nodes) await refuseOnline(context.world.env, 'pcs', node);
   const { impact } = await planOf(context, command);
   return { text: () => [impactText(impact).trimEnd()] };

@@ -1,6 +1,6 @@
 import type { NodeCommand } from '../../../lib/editing/impact.js';
 import type { Noun, PcsCommand, PcsResult } from '../cli/command.js';
-import { requireYes } from '../cli/confirm.js';
+import { isForcedBeyondYes, requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { joinOutputs } from '../output/text.js';
@@ -34,10 +34,15 @@ export const describe: PcsCommand = {
  * @returns the output
  * @throws Refused on failure
  */
-async function stonithAdmin(context: PcsContext, args: readonly string[], problem: string): Promise<string> {
+async function stonithAdmin(
+  context: PcsContext,
+  args: readonly string[],
+  problem: string,
+  isForced = context.has('force'),
+): Promise<string> {
   const { status, output, errorOutput } = await runTool(context, 'stonith_admin', [
     ...args,
-    ...(context.has('force') ? ['--force'] : []),
+    ...(isForced ? ['--force'] : []),
   ]);
   if (status !== 0) throw new Refused(`${problem}${joinOutputs(errorOutput, output)}`);
   return output.trim();
@@ -63,7 +68,7 @@ export const fence: PcsCommand = {
 export const confirm: PcsCommand = {
   actsLive: true,
   syntax: '<node> --yes',
-  help: 'Manually confirm that a node is fenced. Make sure that it is powered off, or data can be lost. A node that is online needs --force.',
+  help: 'Manually confirm that a node is fenced. Make sure that it is powered off, or data can be lost. A node that is online needs both --yes and --force.',
   options: ['yes', 'force', 'dry-run'],
   async run([node, ...more], context): Promise<PcsResult> {
     if (node === undefined || more.length > 0) {
@@ -74,7 +79,14 @@ export const confirm: PcsCommand = {
       context,
       `If node '${node}' is not powered off or it does have access to shared resources, data corruption and/or cluster failure may occur`,
     );
-    await stonithAdmin(context, ['-C', node], `unable to confirm fencing of node '${node}'\n`);
+    const hint =
+      context.has('force') && !context.has('yes') ? ' (overriding a check needs both --yes and --force)' : '';
+    await stonithAdmin(
+      context,
+      ['-C', node],
+      `unable to confirm fencing of node '${node}'${hint}\n`,
+      isForcedBeyondYes(context),
+    );
     return { text: () => [`Node: ${node} confirmed fenced`] };
   },
 };

@@ -27,6 +27,7 @@ t.test('a lab of two nodes', async (t) => {
 
   await check('stonith_admin --confirm node2', 1, /node2 is down: it is online.*--force/);
   await check('pcs stonith confirm node2 --yes', 1, /it is online/);
+  await check('pcs stonith confirm node2 --force', 1, /both --yes and --force.*it is online/s);
   await check('crm cib new draft', 0);
   await check('CIB_shadow=draft stonith_admin --reboot node2', 1, /shadow copy draft is in use.*--force/);
   await check('CIB_shadow=draft pcs stonith fence node2', 1, /shadow copy draft is in use.*--force/);
