@@ -1,12 +1,10 @@
 import { holdsIn, TARGET_ROLE, withoutStaleHolds } from '../../cib/merge/holds.js';
 import type { Request } from '../../cib/operations/request.js';
-import type { Element } from '../../cib/xml/element.js';
+import { type ResourceView, resourcesIn } from '../../cib/view/view.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
 
-const ownerOf = (pair: Element): string | undefined => pair.parent?.parent?.id;
-const isStop = (pair: Element): boolean =>
-  pair.get('name') === TARGET_ROLE && pair.get('value')?.toLowerCase() === 'stopped';
+const isDisabled = ({ meta }: ResourceView): boolean => meta.usual(TARGET_ROLE)?.toLowerCase() === 'stopped';
 
 /**
  * A backup from the middle of a restart has its hold, which no command would release after a restore. The hold stays
@@ -16,6 +14,6 @@ export async function withoutEndedRestarts(client: CibClient, request: Request):
   const { input } = request;
   if (!input || holdsIn(input).length === 0) return request;
   const current = await queryCib(client);
-  const stopped = new Set([...current.walk()].filter(isStop).map(ownerOf));
-  return { ...request, input: withoutStaleHolds(input, current, (pair) => stopped.has(ownerOf(pair))) };
+  const stopped = new Set(resourcesIn(current).flatMap((each) => (isDisabled(each) ? each.id : [])));
+  return { ...request, input: withoutStaleHolds(input, current, (pair) => stopped.has(pair.parent?.parent?.id ?? '')) };
 }
