@@ -92,9 +92,9 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   history: queryRoute((client) => historyOf(client)),
   health: queryRoute((_client, _query, { exchange, as }) => healthOf(exchange.host, as, 'cib')),
   /** Logs and scheduler inputs are not filtered by ACLs. */
-  incidents: queryRoute(async (client, _query, context) => {
+  incidents: queryRoute(async (client, query, context) => {
     await refuseRestricted(client, context, 'Incidents are not available to users whom ACLs restrict.');
-    return incidentsOf(context.exchange.host);
+    return incidentsOf(context.exchange.host, Number(query.get('count')));
   }),
   /** The full health check, which queries nodes and fence devices with pcsd's privileges. */
   rehearse: {

@@ -2,6 +2,7 @@
 export * from './clone-id.js';
 export * from './cluster.js';
 export * from './constraint.js';
+export * from './dependencies.js';
 export * from './groups.js';
 export * from './operation.js';
 export * from './overrides.js';

@@ -96,7 +96,7 @@ export interface HealthFinding {
   readonly resource?: string;
   /** For `recovery-blocked`: those that would stay down. */
   readonly resources?: readonly string[];
-  /** For `quorum-at-risk`: those whose failure would cost the others their quorum. */
+  /** For `quorum-at-risk` and `no-failover`: those whose failure would cost the others their quorum. */
   readonly nodes?: readonly string[];
   /** A shell command line that clears the finding. */
   readonly fix?: string | undefined;

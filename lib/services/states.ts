@@ -18,3 +18,6 @@ export const SERVICE_ACTIVITIES = ['recovering', 'moving', 'restarting', 'starti
 
 /** Whether it runs as configured, or is stopped on purpose. */
 export const isSettled = (state: string): boolean => state === 'running' || state === 'stopped';
+
+/** Whether it does not run as configured, and has no action under way. */
+export const isFaulty = (state: ServiceState): boolean => !isSettled(state) && state !== 'changing';

@@ -116,7 +116,7 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
       t.equal(await page.locator('.edge', { hasText: 'after promote' }).count(), 1, 'two constraints share an arrow');
       // Components with an outage come first. The page may still show the chains that were recovered.
       if (count > 5) await page.locator('.component:first-child', { hasText: 'server-21' }).waitFor();
-      const states = count === 5 ? ['running', 'off'] : ['running', 'off', 'stopped'];
+      const states = count === 5 ? ['running', 'stopped'] : ['running', 'stopped', 'down'];
       await inBothThemes(
         t,
         page,
@@ -130,9 +130,7 @@ t.test('pictures', { skip: !CHROMIUM && 'chromium is not installed' }, async (t)
       t.equal(await incident.locator('.lane[data-node]').count(), 3, 'a lane per node');
       t.equal(await incident.locator(`[data-node="${node}"] :is(.cause, .fencing)`).count(), 2);
       t.ok((await incident.locator('.lane[data-node] .operation').count()) >= 3, 'operations are drawn');
-      // The longest outage comes first. That may be a dependant's on another node, which has no time before detection.
-      const option = incident.locator('.account option', { hasText: new RegExp(`^${victim} `) });
-      await incident.getByLabel('Resource', { exact: true }).selectOption(await option.getAttribute('value'));
+      await incident.getByRole('button', { name: victim, exact: true }).click();
       await incident.getByLabel(`Why ${victim} was down`).waitFor();
       // Of 200 resources, the first may be started only when its node is back, and then needs no placement.
       const account = count === 5 ? /Placement.*Downtime.*before detection/s : /Chain.*Downtime.*before detection/s;

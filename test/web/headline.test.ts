@@ -96,7 +96,7 @@ for (const [expected, each] of CASES)
 
 t.test('a fence device does not lead the outage', async (t) => {
   const lost = view({ resources: THREE, history: on('n2'), lost: 'n2' }, [fencing('failed', 3)]);
-  const services = [{ id: 'power', state: 'unreachable', holds: [] }, ...lost.services];
+  const services = [{ id: 'power', state: 'unreachable' as const, holds: [] }, ...lost.services];
   t.match(headlineOf({ ...lost, services }).text, 'a and 3 more are unreachable');
 });
 

@@ -4,10 +4,12 @@ import { parseXml } from '../../cib/xml/parse.js';
 import type { Step } from '../../lib/history/incidents/incident.js';
 import { constraintViews } from '../../web/view/constraints.js';
 import { componentsOf } from '../../web/view/graph.js';
+import { relocatedParts } from '../../web/view/relocations.js';
 import { rowsOf } from '../../web/view/resources.js';
 import { serviceIndexOf } from '../../web/view/service-index.js';
-import { laneOf, serviceLanes } from '../../web/view/timeline.js';
+import { laneOf } from '../../web/view/timeline.js';
 import { cibWith, meta, pairs, primitive } from '../harness/cib.js';
+import { location } from '../harness/histories.js';
 
 const set = (ids: string, attributes = ''): string =>
   `<resource_set id="set-${ids}" ${attributes}>${[...ids].map((id) => `<resource_ref id="${id}"/>`).join('')}</resource_set>`;
@@ -27,6 +29,43 @@ t.test('arrows read as sentences, also in sets', async (t) => {
   t.equal(components[2]?.vertices[0]?.lines[1], 'avoids n1');
 });
 
+t.test('the arrows of sets keep their actions, kinds and roles', async (t) => {
+  const arrowsOf = (constraints: string): string[] =>
+    componentsOf({ resources: [], constraints: constraintViews(parseXml(cibWith({ constraints }))) })
+      .flatMap(({ edges }) => edges)
+      .map(({ from, to, label }) => `${from} ${label} ${to}`);
+  const order = (attributes: string, ...sets: string[]) =>
+    `<rsc_order id="o" ${attributes}>${sets.join('')}</rsc_order>`;
+  t.same(arrowsOf(order('', set('abc', 'action="stop"'))), ['b stops after a', 'c stops after b']);
+  t.same(arrowsOf(order('kind="Optional"', set('ab'))), ['b starts after (optional) a']);
+  t.same(arrowsOf(order('', set('a', 'action="promote"'), set('b'))), ['b starts after promote of a']);
+  t.same(arrowsOf(order('', set('ab', 'sequential="false" require-all="false"'), set('c'))), [
+    'c starts after (any one) a',
+    'c starts after (any one) b',
+  ]);
+  t.same(
+    arrowsOf(`<rsc_colocation id="c" score="INFINITY">${set('a')}${set('b', 'role="Promoted"')}</rsc_colocation>`),
+    ['a runs with promoted b'],
+  );
+  const [stops] = constraintViews(
+    parseXml(cibWith({ constraints: order('kind="Optional"', set('ab', 'action="stop"')) })),
+  );
+  t.equal(stops?.text, 'stop a, then stop b (optional)');
+});
+
+t.test('a location by pattern is noted on the services that match', async (t) => {
+  const resources = `${primitive('web1')}${primitive('db')}<group id="g">${primitive('web2')}</group>`;
+  const notesOf = (pattern: string): string[] => {
+    const constraints = `<rsc_location id="l" rsc-pattern="${pattern}" node="n1" score="-INFINITY"/>`;
+    const views = constraintViews(parseXml(cibWith({ resources, constraints })));
+    return componentsOf({ resources: [], constraints: views })
+      .flatMap(({ vertices }) => vertices)
+      .map(({ id, lines }) => `${id} ${lines[1]}`);
+  };
+  t.same(notesOf('^web'), ['web1 avoids n1']);
+  t.same(notesOf('!^web'), ['db avoids n1', 'g avoids n1']);
+});
+
 t.test('a constraint on a tag gives each member its arrow, and an ordered set reads in order', async (t) => {
   const cib = parseXml(
     cibWith({
@@ -35,7 +74,7 @@ t.test('a constraint on a tag gives each member its arrow, and an ordered set re
     }),
   );
   const constraints = constraintViews(cib);
-  const resources = [{ id: 'db', state: 'off', places: [] }] as never;
+  const resources = [{ id: 'db', state: 'stopped', places: [] }] as never;
   const [first] = componentsOf({ resources, constraints });
   t.same(
     first?.edges.map(({ from, label, to }) => `${from} ${label} ${to}`),
@@ -85,14 +124,17 @@ t.test('a constraint with sets shows its score and node', async (t) => {
   t.same(texts, ['a b: each prefers n1 (5)', 'c with d: anti-colocated']);
 });
 
-t.test('an incident has one bar for each service', async (t) => {
+t.test("a service's menu knows its members, and their pins", async (t) => {
   const resources = `<group id="shop">${primitive('a')}${primitive('b')}</group><clone id="dbs">${primitive('db')}</clone>`;
-  const view = { resources: rowsOf(unpack(parseXml(cibWith({ resources })), { now: 0 })) };
-  const interruptions = ['b', 'db:1', 'a', 'deleted', 'b'].map((resource) => ({ resource }));
+  const constraints = ['b', 'db'].map((id) => location(`cli-prefer-${id}`, id, 'n1', 'INFINITY')).join('');
+  const cib = parseXml(cibWith({ resources, constraints: constraints + location('home', 'a', 'n1') }));
+  const view = { resources: rowsOf(unpack(cib, { now: 0 })), constraints: constraintViews(cib) };
   t.same(
-    serviceLanes(interruptions as never, serviceIndexOf(view as never)).map(
-      (lane) => `${lane.service}: ${lane.interruptions.map(({ resource }) => resource)}`,
-    ),
-    ['shop: b,b', 'dbs: db:1', 'deleted: deleted'],
+    ['a', 'b', 'db'].map((id) => serviceIndexOf(view as never).get(id)?.id),
+    ['shop', 'shop', 'dbs'],
+  );
+  t.same(
+    ['shop', 'a', 'b', 'dbs'].map((id) => relocatedParts(view, id)),
+    [['b'], [], ['b'], ['db']],
   );
 });

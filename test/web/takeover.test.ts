@@ -1,6 +1,7 @@
 /** The matrix of services and failed nodes. */
 import t from 'tap';
 import { parseXml } from '../../cib/xml/parse.js';
+import { assess } from '../../lib/health/assess.js';
 import { finding, type HealthFinding } from '../../lib/health/codes.js';
 import { unpackWithConstraints } from '../../lib/scheduler/dependencies/dependencies.js';
 import { viewOf } from '../../web/view/cluster.js';
@@ -53,6 +54,20 @@ t.test('no prediction is not good news', async (t) => {
 t.test('a node that the quorum depends on takes every service with it', async (t) => {
   const atRisk = finding('quorum-at-risk', '', { nodes: ['n1', 'n2'] });
   t.equal(drawn([atRisk])[0], 'g no-quorum no-quorum unknown');
+});
+
+t.test('the check of the CIB alone also finds the nodes that the quorum depends on', async (t) => {
+  const offline = parseXml(clusterOf({ resources: primitive('a'), history: ['n1 a start'], lost: 'n3' }));
+  offline.child('status')?.child('node_state', 'n3')?.set('expected', 'down');
+  const twoOfThree = viewOf(unpackWithConstraints(offline, NOW) as never, []);
+  const findings = assess(offline, [], NOW);
+  t.same(takeoverMatrix(twoOfThree, findings).rows, [
+    { service: 'a', cells: [{ kind: 'no-quorum' }, { kind: 'no-quorum' }] },
+  ]);
+  t.match(
+    findingsBesideMatrix(twoOfThree, findings).find(({ code }) => code === 'no-failover')?.text,
+    /the cluster loses quorum/,
+  );
 });
 
 t.test('the list has one line for all that a node leaves down, and no downtime', async (t) => {

@@ -1,4 +1,6 @@
 /** A move that leaves no constraint, and why a resource would not move. */
+
+import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { MOVE_PREFIX, movedResource } from '../../cib/references/relocation.js';
 import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
@@ -18,6 +20,7 @@ import { Transaction } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import { shellLine } from '../../lib/os/processes/shell-line.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
+import type { Explanation, NodeAccount } from '../../lib/services/explain/explanation.js';
 import { instancesNamed, nodesByRole } from '../../lib/services/presence.js';
 import { missedGoal, waitForIdle } from '../../lib/waiting/waiting.js';
 import { explain } from '../../lib/why/explain.js';
@@ -41,10 +44,22 @@ export async function blockedMoves(client: CibClient, { base, cib }: Edits, now:
     const node = locations.find((each) => each.id.startsWith(MOVE_PREFIX))?.nodes[0]?.node.name;
     if (node === undefined) return [];
     if (missedGoal(settled, { kind: 'move', id, node, before: nodesByRole(scheduled, id) }) === undefined) return [];
-    const { causes, obstacles } = explain(scheduled, id, node, { remedy: false });
-    const reasons = causes.length > 0 ? causes : obstacles.map(({ text }) => text);
-    return [`${id} would not move to ${node}`, reasons.join('; ')].filter(Boolean).join(': ');
+    return blockedText(explain(scheduled, id, node));
   });
+}
+
+function blockedText({ resource, node, causes, obstacles, nodes, remedy }: Explanation): string {
+  const reasons = [causes, obstacles.map(({ text }) => text), nodes.flatMap(preferenceFor)].find(
+    ({ length }) => length,
+  );
+  const verdict = [`${resource} would not move to ${node}`, reasons?.join('; ')].filter(Boolean).join(': ');
+  return remedy ? `${verdict}\nSuggested change: ${remedy.change}.` : verdict;
+}
+
+/** A move has an infinite score, so only another one can keep the resource where it is. */
+function preferenceFor({ node, chosen, contributions }: NodeAccount): string[] {
+  const infinite = contributions.filter(({ score }) => score >= INFINITY_SCORE).map(({ text }) => text);
+  return chosen && infinite.length > 0 ? [`${node} has an infinite score too, from ${infinite.join(' and ')}`] : [];
 }
 
 /** The pin and the bans that a passing move ends. */
@@ -79,8 +94,11 @@ export async function startMove(move: Move, state: State): Promise<CheckedMove> 
   });
 }
 
-/** Waits for the move, and removes its constraint. */
-export async function finishMove(move: Move, checked: CheckedMove, requester: Requester): Promise<void> {
+/**
+ * Waits for the move, and removes its constraint.
+ * @returns the problems
+ */
+export async function finishMove(move: Move, checked: CheckedMove, requester: Requester): Promise<string[]> {
   const { client, id } = move;
   const removed = await waitForIdle(client, waiterOf(requester))
     .then(() =>
@@ -91,5 +109,5 @@ export async function finishMove(move: Move, checked: CheckedMove, requester: Re
       const left = `The constraint stays until \`pcs resource clear ${id}\`.`;
       throw new CibError(error.code, error instanceof MoveRefused ? mayReturn(id) : error.message, {}, [left]);
     });
-  if (!removed) throw new CibError('EINVAL', `${id} did not move, and its constraint was removed.`);
+  return removed ? [] : [`${id} did not move, and its constraint was removed.`];
 }

@@ -20,7 +20,7 @@ import type { Impact } from '../../lib/editing/impact.js';
 import { planOnNodes } from '../../lib/editing/impact.js';
 import { cleanup, nodeNamedIn, type Operation, resourceNamed, type State } from '../../lib/editing/operations.js';
 import { changeBy, errorOf, Transaction } from '../../lib/editing/transaction.js';
-import { activeResources, stateIn, unmanagedPart } from '../../lib/waiting/waiting.js';
+import { activeResources, type Goal, stateIn, unmanagedPart } from '../../lib/waiting/waiting.js';
 import { wordsOf } from './commands.js';
 import { endedRelocations, finishMove, startMove } from './moves.js';
 import { type ChangeRequest, isName, type OperationName, type OperationRequest } from './request.js';
@@ -34,8 +34,9 @@ const FENCING_TIMEOUT_MS = 120_000;
 
 type Prepared = Awaited<ReturnType<Operation>> & {
   readonly notes?: readonly string[];
-  /** Runs after the commit. */
-  finish?(): Promise<void>;
+  readonly goals?: readonly Goal[];
+  /** Runs after the commit, and returns further problems. */
+  finish?(): Promise<readonly string[]>;
   /** What has gone wrong after the write, which a verdict explains better. */
   readonly problems?: readonly string[];
 };
@@ -58,7 +59,7 @@ const OPERATIONS: Readonly<Record<Exclude<OperationName, 'fence'>, Prepare>> = {
     const move = { client, id, node, promoted: false, strict: false, now: () => new Date(requester.now()) };
     const checked = await startMove(move, state);
     const notes = endedRelocations(checked, id).map((each) => `the move also deletes the constraint ${each}`);
-    return { cib: checked.cib, notes, finish: () => finishMove(move, checked, requester) };
+    return { cib: checked.cib, notes, goals: [checked.goal], finish: () => finishMove(move, checked, requester) };
   },
   async restart({ cib, cluster }, { subject: id }, client, requester) {
     requireManaged(cluster, id);
@@ -135,20 +136,17 @@ export async function planOfOperation(
   return { impact, id, notes };
 }
 
-/**
- * @returns the problems
- * @throws PlanRefused with nothing changed
- */
+/** @throws PlanRefused with nothing changed */
 export async function commitOperation(
   client: LiveClient,
   request: OperationRequest,
   requester: Requester,
   ifPlan: string | undefined,
-): Promise<readonly string[]> {
+): Promise<Pick<Prepared, 'problems' | 'goals'>> {
   const { name } = request;
   if (name === 'fence') {
     await fence(await targetOf(client, request, requester));
-    return [];
+    return {};
   }
   let prepared: Prepared | undefined;
   const change = await changeBy(
@@ -162,8 +160,8 @@ export async function commitOperation(
       )),
   );
   await new Transaction(client, change, { ...operationSettings(requester), ifPlan }).commit();
-  await prepared?.finish?.();
-  return prepared?.problems ?? [];
+  const late = (await prepared?.finish?.()) ?? [];
+  return { problems: [...(prepared?.problems ?? []), ...late], goals: prepared?.goals ?? [] };
 }
 
 /** The arguments of `pcs` that do the same. */

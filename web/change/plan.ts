@@ -133,8 +133,9 @@ async function applyOperation(
   let problems: readonly string[] = [];
   try {
     const { id } = await planner.follow(async () => {
-      problems = await commitOperation(client, request, planner, current.plan_id);
-      return { impact: current, ...(request.name === 'fence' && { absent: [request.subject] }) };
+      const done = await commitOperation(client, request, planner, current.plan_id);
+      problems = done.problems ?? [];
+      return { impact: current, goals: done.goals, ...(request.name === 'fence' && { absent: [request.subject] }) };
     });
     if (id === undefined && problems.length > 0) throw new CibError('EINVAL', problems.join('\n'));
     return { revision: '', ...(id && { outcome: id }) };

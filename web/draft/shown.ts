@@ -1,14 +1,6 @@
 import { groupBy } from '../../cib/order/lists.js';
-import type { ClusterView, Entry, NodeView, Pair, ResourceState, ResourceView, ServiceView } from '../view/view.js';
-
-const SERVICE_STATES: Readonly<Record<ResourceState, string>> = {
-  running: 'running',
-  busy: 'changing',
-  failed: 'failed',
-  unknown: 'unreachable',
-  stopped: 'down',
-  off: 'stopped',
-};
+import { SERVICE_STATES } from '../../lib/services/states.js';
+import type { ClusterView, Entry, NodeView, Pair, ResourceView, ServiceView } from '../view/view.js';
 
 export interface StagedList<Item extends Entry> {
   /** The new and changed ones. */
@@ -87,21 +79,19 @@ function resourcesOf(live: readonly ResourceView[], { resources, order }: Staged
 
 type Condition = Pick<ResourceView, 'state' | 'places' | 'excluded' | 'lacksPrimary'>;
 
-const WORST_FIRST: readonly ResourceState[] = ['failed', 'unknown', 'stopped', 'busy', 'running'];
-
 /** A new resource runs nowhere, but a new container may have members that do. */
 function conditionOf(real: ResourceView | undefined, members: readonly ResourceView[]): Condition {
   if (real) {
     const { state, places, excluded, lacksPrimary } = real;
     return { state, places, ...(excluded && { excluded }), ...(lacksPrimary && { lacksPrimary }) };
   }
-  const rank = ({ state }: ResourceView): number => WORST_FIRST.indexOf(state);
-  const active = members.filter((member) => rank(member) >= 0).sort((a, b) => rank(a) - rank(b));
+  const rank = ({ state }: ResourceView): number => SERVICE_STATES.indexOf(state);
+  const active = members.filter(({ state }) => state !== 'stopped').sort((a, b) => rank(a) - rank(b));
   const nodes = groupBy(
     active.flatMap(({ places }) => places),
     ({ node }) => node,
   );
-  return { state: active[0]?.state ?? 'off', places: [...nodes.values()].flatMap(([worst]) => worst ?? []) };
+  return { state: active[0]?.state ?? 'stopped', places: [...nodes.values()].flatMap(([worst]) => worst ?? []) };
 }
 
 /** A row that becomes a member passes its trouble on to its container, which may be collapsed. */
@@ -119,8 +109,8 @@ function servicesOf(live: readonly ServiceView[], resources: readonly ResourceVi
     );
     const shown = trouble ?? present.get(top.id);
     if (shown) return shown.id === top.id ? shown : { ...shown, id: top.id };
-    const stopped = top.state === 'running' ? parts.filter(({ state }) => state === 'off') : [];
-    return { id: top.id, state: SERVICE_STATES[top.state], holds: stopped.map(({ id }) => `stop:${id}`) };
+    const stopped = top.state === 'running' ? parts.filter(({ state }) => state === 'stopped') : [];
+    return { id: top.id, state: top.state, holds: stopped.map(({ id }) => `stop:${id}`) };
   });
   const places = new Map(live.map(({ id }, at) => [id, at]));
   const placeOf = ({ id }: ServiceView): number => places.get(id) ?? -1;

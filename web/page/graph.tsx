@@ -28,10 +28,10 @@ export function ConstraintGraph({ view }: { readonly view: ClusterView }) {
       </div>
       <figcaption class="soft">
         <span class="key running">running</span>
-        <span class="key busy">changing</span>
+        <span class="key changing">changing</span>
         <span class="key failed">failed or unknown</span>
+        <span class="key down">down or degraded</span>
         <span class="key stopped">stopped</span>
-        <span class="key off">disabled</span>
         <span>Read each arrow as a sentence, from its tail to its head.</span>
       </figcaption>
     </figure>
@@ -63,7 +63,12 @@ function ResourceBox({ vertex: { id, state, lines }, box }: { readonly vertex: V
   const { x, y, width, height } = box;
   const style = { left: `${x - width / 2}px`, top: `${y - height / 2}px`, width: `${width}px`, height: `${height}px` };
   return (
-    <a class={`vertex ${state ?? 'off'}`} href={linkTo('resource', id)} style={style} title={[id, ...lines].join('\n')}>
+    <a
+      class={`vertex ${state ?? 'stopped'}`}
+      href={linkTo('resource', id)}
+      style={style}
+      title={[id, ...lines].join('\n')}
+    >
       <b>{id}</b>
       {lines.map((line) => (
         <span key={line}>{line}</span>

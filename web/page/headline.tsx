@@ -6,9 +6,11 @@ import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
 import { useMay } from './rights.js';
 import { linkTo } from './route.js';
+import { timeText } from './time.js';
 
 const MAX_LISTED = 6;
 const MAX_LISTED_WAITS = 2;
+const RECENT_FAULT_MS = 24 * 3_600_000;
 
 export const LEVEL_ICONS = {
   good: CircleCheck,
@@ -30,6 +32,8 @@ export function Banner({ view, headline: { level, text, subject, rest } }: Props
   const isInMaintenance = view.summary[0]?.maintenance;
   const run = useCommands();
   const may = useMay();
+  // On a phone, the recent events are out of view.
+  const fault = view.events.find(({ isFault, time }) => isFault && Date.now() - time < RECENT_FAULT_MS);
   const Icon = LEVEL_ICONS[level];
   return (
     <section class={`verdict ${level}`} aria-live="polite">
@@ -47,6 +51,11 @@ export function Banner({ view, headline: { level, text, subject, rest } }: Props
       )}
       <ul>
         <li class="counts">{countsOf(view)}</li>
+        {fault && level === 'good' && (
+          <li class="latest">
+            <Linked text={fault.text} subject={fault} /> <time>{timeText(fault.time)}</time>
+          </li>
+        )}
         {others.slice(0, MAX_LISTED).map((problem) => (
           <li key={problem.text} class={problem.level}>
             <Linked text={problem.text} subject={problem} />

@@ -10,6 +10,7 @@ import { Drafts, isOpen } from './draft-state.js';
 import { Matrix } from './matrix.js';
 import { get, post } from './request.js';
 import { useMay } from './rights.js';
+import { useSettled } from './settled.js';
 
 interface SectionKind {
   readonly level: string;
@@ -48,13 +49,8 @@ export function Health({ view }: { readonly view: ClusterView }) {
     setBusy(false);
   };
   // A fix changes the configuration, or clears failures. The predictions hold for one placement, once it has settled.
-  const settled = useRef('');
-  if (!view.services.some(({ activity, state }) => activity !== undefined || state === 'changing'))
-    settled.current = JSON.stringify([
-      view.nodes.map(({ state }) => state),
-      view.resources.map(({ places }) => places),
-    ]);
-  useEffect(() => void load(get('health')), [view.summary[0]?.revision, view.failures.length, settled.current]);
+  const settled = useSettled(view, [view.nodes.map(({ state }) => state), view.resources.map(({ places }) => places)]);
+  useEffect(() => void load(get('health')), [view.summary[0]?.revision, view.failures.length, settled]);
   return (
     <>
       <header class="heading">

@@ -1,29 +1,39 @@
 import { CircleCheck, RefreshCw } from 'lucide-preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { GroupIndex } from '../../cib/view/view.js';
-import { changeText, downText, incidentTitle, longestFirst, sectionsOf } from '../../lib/history/incidents/format.js';
+import { changeText, incidentTitle, sectionsOf } from '../../lib/history/incidents/format.js';
 import type { Incident, Interruption } from '../../lib/history/incidents/incident.js';
 import type { IncidentList } from '../queries/incidents.js';
+import { outagesSummary, outageText, type ServiceOutage, serviceOutages } from '../view/outages.js';
 import { serviceIndexOf } from '../view/service-index.js';
-import { serviceLanes } from '../view/timeline.js';
 import type { ClusterView } from '../view/view.js';
 import { Empty } from './card.js';
 import { get } from './request.js';
+import { useSettled } from './settled.js';
 import { Timeline } from './timeline.js';
 
-/** The interruptions of service. */
+const PAGE_SIZE = 20;
+
+/** The newest interruptions of service. They are reloaded once the cluster has dealt with an event. */
 export function Incidents({ view }: { readonly view: ClusterView }) {
+  const [count, setCount] = useState(PAGE_SIZE);
   const [list, setList] = useState<IncidentList>();
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(true);
+  const settled = useSettled(view, [view.events, view.services.map(({ state }) => state)]);
+  const wanted = `${count} ${settled}`;
+  const requested = useRef('');
   const load = (): void => {
+    requested.current = wanted;
     setBusy(true);
     setProblem('');
-    get<IncidentList>('incidents')
+    get<IncidentList>(`incidents?count=${count}`)
       .then(setList, (error: Error) => setProblem(error.message))
       .finally(() => setBusy(false));
   };
-  useEffect(load, []);
+  useEffect(() => {
+    if (requested.current === '' || (!isBusy && requested.current !== wanted)) load();
+  }, [wanted, isBusy]);
   const nodes = view.nodes.filter(({ kind }) => kind === 'cluster').map(({ id }) => id);
   const services = serviceIndexOf(view);
   return (
@@ -59,6 +69,11 @@ export function Incidents({ view }: { readonly view: ClusterView }) {
           isFirst={index === 0}
         />
       ))}
+      {list && list.incidents.length >= count && (
+        <button type="button" class="older" disabled={isBusy} onClick={() => setCount(count + PAGE_SIZE)}>
+          Show older incidents
+        </button>
+      )}
     </>
   );
 }
@@ -71,39 +86,76 @@ interface CardProps {
 }
 
 function IncidentCard({ incident, nodes, services, isFirst }: CardProps) {
-  const { start, planned } = incident;
-  const interruptions = longestFirst(incident.interruptions);
+  const { start, planned, interruptions } = incident;
   const [isOpen, setOpen] = useState(isFirst);
-  const [index, select] = useState(0);
-  const selected = interruptions[index];
-  const lanes = serviceLanes(interruptions, services);
-  const longest = interruptions[0] && downText(interruptions[0]);
+  const [chosen, choose] = useState<string>();
+  const outages = serviceOutages(interruptions, services);
+  const selected = outages.find(({ service }) => service === chosen) ?? outages[0];
   return (
     <details class="incident" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>
         <b>{incidentTitle(incident)}</b>{' '}
         <span class="soft">
-          {new Date(start).toLocaleString()} · {lanes.length === 1 ? lanes[0]?.service : `${lanes.length} services`} ·{' '}
-          {longest}
+          {new Date(start).toLocaleString()} · {outagesSummary(outages)}
           {planned && ' · planned'}
         </span>
       </summary>
-      {isOpen && <Timeline incident={incident} nodes={nodes} lanes={lanes} />}
       {isOpen && selected && (
-        <section class="account" aria-label={`Why ${selected.resource} was down`}>
-          <select aria-label="Resource" value={index} onChange={(event) => select(Number(event.currentTarget.value))}>
-            {interruptions.map((each, at) => (
-              <option key={each.resource + each.start} value={at}>
-                {each.resource} {changeText(each)}
-              </option>
+        <>
+          <OutageTable outages={outages} selected={selected} choose={choose} />
+          <Timeline incident={incident} nodes={nodes} outage={selected} />
+          <section class="account" aria-label={`Why ${selected.service} was down`}>
+            {selected.interruptions.map((each) => (
+              <div key={each.from + each.start}>
+                <b>
+                  {each.resource} {changeText(each)}
+                </b>
+                <InterruptionDetails interruption={each} />
+              </div>
             ))}
-          </select>
-          <InterruptionDetails interruption={selected} />
-        </section>
+          </section>
+        </>
       )}
     </details>
   );
 }
+
+interface TableProps {
+  readonly outages: readonly ServiceOutage[];
+  /** The one that is explained below. */
+  readonly selected: ServiceOutage;
+  choose(service: string): void;
+}
+
+const OutageTable = ({ outages, selected, choose }: TableProps) => (
+  <div class="scroll outages">
+    <table>
+      <thead>
+        <tr>
+          {['Service', 'From', 'To', 'Downtime'].map((title) => (
+            <th key={title} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {outages.map((outage) => (
+          <tr key={outage.service}>
+            <th scope="row">
+              <button type="button" aria-pressed={outage === selected} onClick={() => choose(outage.service)}>
+                {outage.service}
+              </button>
+            </th>
+            <td>{outage.from}</td>
+            <td class={outage.to === outage.from ? 'soft' : ''}>{outage.to ?? '–'}</td>
+            <td>{outageText(outage)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  </div>
+);
 
 const InterruptionDetails = ({ interruption }: { readonly interruption: Interruption }) => (
   <dl>

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { HIDDEN, SECRET_NAMES } from '../../cib/options/secrets.js';
 import type { AgentDescription, ParameterDescription } from '../queries/agents.js';
+import { MIN_SEARCHED, matchesSearch, ParameterSearch } from './parameter-search.js';
 import { get } from './request.js';
 
 /** An agent's metadata: undefined while it loads, or an error message. */
@@ -57,24 +58,33 @@ export function ParameterFields({ parameters, values, noun = 'parameters', isRea
   const isProminent = (each: ParameterDescription): boolean => isSet(each) || each.required || each.suggested === true;
   const shown = parameters.filter(isReadOnly ? isSet : isProminent);
   const collapsed = isReadOnly ? [] : parameters.filter((parameter) => !isProminent(parameter));
+  const [search, setSearch] = useState('');
+  // A hidden field keeps its input. The browser could not point at a required one that is hidden and empty.
+  const isFound = (each: ParameterDescription): boolean => each.required || matchesSearch(each, search);
   return (
     <>
+      {shown.length + collapsed.length >= MIN_SEARCHED && (
+        <ParameterSearch noun={noun} value={search} change={setSearch} />
+      )}
       {isReadOnly && shown.length === 0 && <p class="soft">None are set.</p>}
       {shown.map((parameter) => (
-        <Field
-          key={parameter.name}
-          parameter={parameter}
-          value={isSet(parameter) ? values[parameter.name] : undefined}
-          isReadOnly={isReadOnly}
-        />
+        <div key={parameter.name} hidden={!isFound(parameter)}>
+          <Field
+            parameter={parameter}
+            value={isSet(parameter) ? values[parameter.name] : undefined}
+            isReadOnly={isReadOnly}
+          />
+        </div>
       ))}
       {collapsed.length > 0 && (
-        <details>
+        <details open={search !== ''}>
           <summary>
-            More {noun} ({collapsed.length})
+            More {noun} ({collapsed.filter(isFound).length})
           </summary>
           {collapsed.map((parameter) => (
-            <Field key={parameter.name} parameter={parameter} value={undefined} isReadOnly={false} />
+            <div key={parameter.name} hidden={!isFound(parameter)}>
+              <Field parameter={parameter} value={undefined} isReadOnly={false} />
+            </div>
           ))}
         </details>
       )}

@@ -3,17 +3,7 @@ import type { EventView } from '../view/view.js';
 import { Empty } from './card.js';
 import { Linked } from './headline.js';
 import { useMay } from './rights.js';
-
-function timeText(time: number): string {
-  const date = new Date(time);
-  const isToday = date.toDateString() === new Date().toDateString();
-  const day = { month: 'short', day: 'numeric' } as const;
-  return date.toLocaleString(undefined, {
-    ...(isToday ? { second: '2-digit' } : day),
-    hour: '2-digit',
-    minute: '2-digit',
-  });
-}
+import { timeText } from './time.js';
 
 export function Recent({ events }: { readonly events: readonly EventView[] }) {
   const may = useMay();

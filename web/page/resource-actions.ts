@@ -1,6 +1,7 @@
 import { ArrowRightLeft, Ban, Eye, EyeOff, Pencil, Pin, PinOff, Play, RotateCw, Square, Trash2 } from 'lucide-preact';
 import { useContext } from 'preact/hooks';
 import { isFenceAgent } from '../view/agent.js';
+import { relocatedParts } from '../view/relocations.js';
 import type { ClusterView, ResourceView } from '../view/view.js';
 import { Changes, useCommands } from './change.js';
 import type { MenuEntry, MenuGroups } from './menu.js';
@@ -13,7 +14,7 @@ export function useResourceActions(view: ClusterView, { id, flags, agent, places
   const propose = useContext(Changes);
   const may = useMay();
   const noun = isFenceAgent(agent) ? 'stonith' : 'resource';
-  const isMoved = view.constraints.some(({ temporary, resources }) => temporary && resources.includes(id));
+  const moved = relocatedParts(view, id);
   const nodes = view.nodes.map((node) => node.id);
   const serving = places.filter(({ state }) => state === 'started' || state === 'promoted');
   const others = nodes.filter((node) => !serving.some((place) => place.node === node));
@@ -46,7 +47,11 @@ export function useResourceActions(view: ClusterView, { id, flags, agent, places
             entries: choices(nodes, (node) => run(`resource move-with-constraint ${id} ${node}`)),
           },
           { label: 'Ban from', icon: Ban, entries: choices(nodes, (node) => run(`resource ban ${id} ${node}`)) },
-          isMoved && { label: 'Clear pins and bans', icon: PinOff, run: () => run(`resource clear ${id}`) },
+          moved.length > 0 && {
+            label: 'Clear pins and bans',
+            icon: PinOff,
+            run: () => run(...moved.map((part) => `resource clear ${part}`)),
+          },
         ]
       : [],
     [

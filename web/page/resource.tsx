@@ -60,7 +60,12 @@ export function ResourcePanel({ view, resource }: Props) {
       <Tabs
         tabs={{
           Overview: <Overview view={view} resource={resource} />,
-          Settings: [child, id].map((each) => each && <Settings key={each} resource={each} revision={revision} />),
+          Settings: [child, id].map(
+            (each) =>
+              each && (
+                <Settings key={each} resource={each} kind={each === id ? kind : 'primitive'} revision={revision} />
+              ),
+          ),
           ...(!isNew && { Logs: <Logs resource={id} revision={view.failures} /> }),
         }}
       />

@@ -40,7 +40,7 @@ function RowCells({ resource, service, names, isExpanded, isSelected, toggle }: 
             onClick={() => toggle(id)}
           />
         )}
-        <a class="name" href={linkTo('resource', id)}>
+        <a class="name" href={linkTo('resource', id)} title={id}>
           {id}
         </a>
         <span class="about" title={agent}>
@@ -87,7 +87,7 @@ interface Condition {
 
 /** @param service absent for a member */
 export const conditionOf = (resource: ResourceView, service?: ServiceView): Condition =>
-  service ? stateOf(service) : MEMBER_STATES[resource.state];
+  service ? stateOf(service) : memberStateOf(resource);
 
 function stateOf(service: ServiceView): Condition {
   const { state, activity } = service;
@@ -98,14 +98,9 @@ function stateOf(service: ServiceView): Condition {
   return { text, level: state === 'running' ? 'good' : state === 'stopped' ? 'off' : 'busy' };
 }
 
-const MEMBER_STATES: Readonly<Record<ResourceView['state'], Condition>> = {
-  running: { text: 'running', level: 'good' },
-  busy: { text: 'changing', level: 'busy' },
-  failed: { text: 'failed', level: 'critical' },
-  unknown: { text: 'unknown', level: 'critical' },
-  stopped: { text: 'not running', level: 'warning' },
-  off: { text: 'stopped', level: 'off' },
-};
+/** Only the row of its service can tell whether a member is down for a recovery, a move or for good. */
+const memberStateOf = ({ id, state }: ResourceView): Condition =>
+  state === 'down' ? { text: state, level: 'warning' } : stateOf({ id, state, holds: [] });
 
 /** The holds of `crm get services` in words; `$` stands for the part after the colon. */
 const HOLDS: Readonly<Record<string, string>> = {

@@ -1,7 +1,8 @@
-import { PRIMITIVE_META } from '../../cib/options/primitive.js';
 import { shellLine } from '../../lib/os/processes/shell-line.js';
 import type { Configured } from '../queries/configured.js';
 import { isFenceAgent } from '../view/agent.js';
+import { metaOptionsOf } from '../view/meta-options.js';
+import type { ResourceView } from '../view/view.js';
 import { useCommands } from './change.js';
 import { Operations } from './operations.js';
 import { PairForm } from './pair-form.js';
@@ -11,12 +12,13 @@ import { useMay } from './rights.js';
 
 interface Props {
   readonly resource: string;
+  readonly kind: ResourceView['kind'];
   /** The settings are reloaded when this changes. */
   readonly revision: string | undefined;
 }
 
 /** The forms for a resource's parameters, operations and meta attributes. An open draft gives their values. */
-export function Settings({ resource, revision }: Props) {
+export function Settings({ resource, kind, revision }: Props) {
   const run = useCommands();
   const may = useMay();
   const found = useQuery<Configured>(`configured?id=${encodeURIComponent(resource)}`, [revision]);
@@ -31,7 +33,7 @@ export function Settings({ resource, revision }: Props) {
       <section aria-label={title}>
         <h3>{title}</h3>
         <PairForm
-          known={PRIMITIVE_META.options}
+          known={metaOptionsOf(kind)}
           values={found.meta}
           isReadOnly={!may('meta', resource)}
           onChange={(changed) => run(shellLine([noun, 'meta', resource, ...changed]))}

@@ -1,24 +1,22 @@
 import { downText, secondsText } from '../../lib/history/incidents/format.js';
 import type { Incident, Interruption, Step } from '../../lib/history/incidents/incident.js';
-import { type Axis, axisOf, laneOf, type ServiceLane } from '../view/timeline.js';
+import type { ServiceOutage } from '../view/outages.js';
+import { type Axis, axisOf, laneOf } from '../view/timeline.js';
 
-const MAX_SERVICES = 6;
 const MAX_LABELS = 6;
 
 interface Props {
   readonly incident: Incident;
   /** These nodes get a lane even if they have no steps. */
   readonly nodes: readonly string[];
-  readonly lanes: readonly ServiceLane[];
+  readonly outage: ServiceOutage;
 }
 
-/** An incident over time: a lane per node with its operations, then how long each service was down. */
-export function Timeline({ incident, nodes, lanes }: Props) {
+/** An incident over time: a lane per node with its operations, then how long one service was down. */
+export function Timeline({ incident, nodes, outage }: Props) {
   const { cause, steps, interruptions } = incident;
   const axis = axisOf(incident);
   const involved = [...steps.map(({ node }) => node), ...interruptions.map(({ from }) => from)];
-  const shown = lanes.slice(0, MAX_SERVICES);
-  const more = lanes.length - shown.length;
   const causeAt = { left: `${axis.percent(Date.parse(cause.time))}%` };
   return (
     <figure class="timeline" aria-label="Timeline">
@@ -52,18 +50,15 @@ export function Timeline({ incident, nodes, lanes }: Props) {
           </div>
         );
       })}
-      {shown.map((lane) => (
-        <div key={lane.service} class="lane downtime">
-          <span title={lane.service}>{lane.service}</span>
-          <div class="track">
-            {lane.interruptions.map((each) => (
-              <DowntimeRow key={each.from + each.start} interruption={each} axis={axis} />
-            ))}
-          </div>
+      <div class="lane downtime">
+        <span title={outage.service}>{outage.service}</span>
+        <div class="track">
+          {outage.interruptions.map((each) => (
+            <DowntimeRow key={each.from + each.start} interruption={each} axis={axis} />
+          ))}
         </div>
-      ))}
+      </div>
       <figcaption class="soft">
-        {more > 0 && <span>{more} more services were down.</span>}
         {cause.node !== undefined && <span class="key first">first cause</span>}
         <span class="key operation">operation</span>
         <span class="key fencing">fencing</span>

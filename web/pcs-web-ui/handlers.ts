@@ -25,6 +25,7 @@ import { runIfAllowed } from '../../lib/pcsd/remote.js';
 import { readCib } from '../access.js';
 import { run } from '../change/commands.js';
 import { actionsWith } from './actions.js';
+import { type ServicesByNode, servicesOfNodes } from './services.js';
 import { clusterStatus, unknownStatus } from './status.js';
 
 /** The sessions and cluster access that pcs-web-ui shares with the built-in web UI. */
@@ -102,7 +103,8 @@ export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(ex
       const action = Object.hasOwn(actions, name) ? actions[name] : undefined;
       if (action) return runIfAllowed(exchange, action, new Map(new URLSearchParams(await exchange.body())), user);
       if (name === 'get_permissions') return json(permissionsFor(exchange.host));
-      if (name === 'cluster_status') return json(await statusFor(services, exchange.host, user));
+      if (name === 'cluster_status')
+        return json(await statusFor(services, exchange.host, user, await servicesOfNodes(exchange.host, user)));
       if (name === 'get_cluster_properties_definition') {
         return { ...json(null), body: (await run(['property', name], services.now)).output };
       }
@@ -111,10 +113,10 @@ export function pcsWebUi(services: SiteServices, directory = DIRECTORIES.find(ex
   };
 }
 
-async function statusFor(services: SiteServices, host: PcsdHost, user: User) {
+async function statusFor(services: SiteServices, host: PcsdHost, user: User, ofNodes?: ServicesByNode) {
   const status = await withClient(services.cib(user), async (client) => {
     const { root } = await upgradeConfigured(await readCib(client));
-    return clusterStatus(unpack(root, { now: services.now() }), user.name);
+    return clusterStatus(unpack(root, { now: services.now() }), user.name, ofNodes);
   }).catch(ignoreCode('ENOTCONN'));
   return status ?? unknownStatus(configurationOf(host));
 }

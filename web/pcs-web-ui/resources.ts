@@ -1,11 +1,18 @@
+import { withoutInstance } from '../../cib/cluster/find.js';
 import { instancesOf, isClone, isGroup, isPrimitive, within } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { roleName } from '../../cib/cluster/model/role.js';
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { isDisabled } from '../../cib/cluster/target-role.js';
 import { int } from '../../cib/number/int.js';
+import { groupBy } from '../../cib/order/lists.js';
 import { settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
+import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import { agentText } from '../../lib/status/primitive.js';
+import { failureViews, maskOfSecrets } from '../view/failures.js';
+import { failureText } from '../view/services.js';
+import type { FailureView } from '../view/view.js';
 
 type Status = 'running' | 'partially running' | 'disabled' | 'failed' | 'blocked';
 
@@ -18,11 +25,21 @@ interface ResourceEntry {
 }
 
 /** pcs-web-ui does not support bundles. */
-export const resourcesOf = (resources: readonly Resource[]): ResourceEntry[] =>
-  resources.flatMap((resource) => entriesOf([resource], null));
+export function resourcesOf(cluster: PresentCluster): ResourceEntry[] {
+  const failures = failureViews(cluster, maskOfSecrets(cluster, configuredSecrets()));
+  const byResource = groupBy(failures, ({ resource }) => withoutInstance(resource));
+  return cluster.resources.flatMap((resource) => entriesOf([resource], null, byResource));
+}
+
+type Failures = ReadonlyMap<string, readonly FailureView[]>;
+
+function messageOf(failure: FailureView): { message: string } {
+  const time = failure.time && new Date(failure.time).toISOString().slice(0, 19).replace('T', ' ');
+  return { message: failureText(failure) + (time ? ` (${time} UTC)` : '') };
+}
 
 /** @param instances of one configured resource */
-function entriesOf(instances: readonly Resource[], parent: string | null): ResourceEntry[] {
+function entriesOf(instances: readonly Resource[], parent: string | null, failures: Failures): ResourceEntry[] {
   const [first] = instances;
   if (!first) return [];
   const id = first.xml.id ?? first.id;
@@ -35,18 +52,24 @@ function entriesOf(instances: readonly Resource[], parent: string | null): Resou
     meta_attr: pairsIn(first.originalXml, 'meta_attributes'),
     disabled: isDisabled(first),
   };
-  if (isPrimitive(first)) return [{ ...base, ...primitive(first, instances.filter(isPrimitive)) }];
+  if (isPrimitive(first)) {
+    const entry = { ...base, ...primitive(first, instances.filter(isPrimitive)) };
+    // A failure that the resource has recovered from is only a warning.
+    const list = entry.status === 'running' && !instances.some(({ failed }) => failed) ? 'warning_list' : 'error_list';
+    return [{ ...entry, [list]: (failures.get(id) ?? []).map(messageOf) }];
+  }
   if (isGroup(first)) {
     const members = first.children.flatMap((_, at) =>
       entriesOf(
         instances.flatMap(({ children }) => children[at] ?? []),
         id,
+        failures,
       ),
     );
     return [{ ...base, members, status: statusOf(base.disabled, members) }];
   }
   if (!isClone(first)) return [];
-  const [member] = entriesOf(instancesOf(first), id);
+  const [member] = entriesOf(instancesOf(first), id, failures);
   if (!member) return [];
   return [{ ...base, member, promotable: first.promotable, status: statusOf(base.disabled, [member]) }];
 }

@@ -1,5 +1,5 @@
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { CONSTRAINT_KINDS, type ConfiguredConstraint, constraintsIn } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -7,9 +7,10 @@ import { type Section, valuesAt } from '../../lib/corosync/document.js';
 import { votersIn } from '../../lib/corosync/votes.js';
 import { ruleText } from '../../tools/pcs/rules/text.js';
 import { groupsIn, pairsIn, resourcesOf } from './resources.js';
+import type { NodeServices, ServicesByNode } from './services.js';
 
 /** The `cluster_status` response for pcs-web-ui. */
-export function clusterStatus(cluster: Cluster, user: string) {
+export function clusterStatus(cluster: PresentCluster, user: string, services?: ServicesByNode) {
   const { cib, options, quorate, resources, haveFencing } = cluster;
   const configuration = cib.child('configuration');
   const nodes = cluster.nodes.filter(({ kind }) => kind === 'cluster');
@@ -22,7 +23,7 @@ export function clusterStatus(cluster: Cluster, user: string) {
       ]),
     );
   const properties = pairsIn(configuration?.child('crm_config') ?? cib, 'cluster_property_set');
-  const resourceList = resourcesOf(resources);
+  const resourceList = resourcesOf(cluster);
   const warnings = haveFencing && options.fencingEnabled ? [] : [{ message: 'No fencing configured in the cluster' }];
   const hasError =
     !quorate || nodes.some(({ online }) => !online) || resourceList.some(({ status }) => status === 'failed');
@@ -37,7 +38,7 @@ export function clusterStatus(cluster: Cluster, user: string) {
     // Without this, the page hides the buttons for a fence device's meta attributes.
     pcsd_capabilities: ['pcmk.resource.update-meta.stonith'],
     available_features: [],
-    node_list: nodes.map((node) => nodeStatus(node, quorate)),
+    node_list: nodes.map((node) => nodeStatus(node, quorate, services?.get(node.name))),
     resource_list: resourceList,
     groups: groupsIn(resources),
     cluster_settings: Object.fromEntries(properties.map(({ name, value }) => [name, value])),
@@ -71,10 +72,12 @@ export function unknownStatus(corosync: Section) {
   };
 }
 
-/** The state of a node's services is inferred from whether it is online. */
-function nodeStatus({ id, name, online, attributes }: Node, quorum: boolean) {
-  const service = { installed: true, running: online, enabled: false };
+/** @param reported without it, only whether the node is online is known */
+function nodeStatus({ id, name, online, attributes }: Node, quorum: boolean, reported: NodeServices | undefined) {
+  const inferred = { installed: true, running: online, enabled: false };
   const absent = { installed: false, running: false, enabled: false };
+  const { corosync = inferred, pacemaker = inferred, pcsd = inferred, pacemaker_remote = absent } = reported ?? {};
+  const unknown = `Cannot tell which services of ${name} are enabled: start its pcsd, or run 'pcs host auth ${name}'`;
   const standby = isTrue(attributes.get('standby'));
   return {
     id,
@@ -82,15 +85,15 @@ function nodeStatus({ id, name, online, attributes }: Node, quorum: boolean) {
     quorum,
     uptime: '',
     error_list: [],
-    warning_list: [],
+    warning_list: reported ? [] : [{ message: unknown }],
     sbd_config: null,
     status: online ? (standby ? 'standby' : 'online') : 'offline',
-    services: { corosync: service, pacemaker: service, pcsd: service, pacemaker_remote: absent, sbd: absent },
-    corosync: online,
-    pacemaker: online,
-    corosync_enabled: false,
-    pacemaker_enabled: false,
-    pcsd_enabled: true,
+    services: { corosync, pacemaker, pcsd, pacemaker_remote, sbd: absent },
+    corosync: corosync.running,
+    pacemaker: pacemaker.running,
+    corosync_enabled: corosync.enabled,
+    pacemaker_enabled: pacemaker.enabled,
+    pcsd_enabled: pcsd.enabled,
   };
 }
 

@@ -14,7 +14,7 @@ export interface AgentDescription {
   readonly name: string;
   readonly short: string;
   readonly long: string;
-  /** Advanced parameters come last. */
+  /** The address, the login and the required ones come first, and the advanced ones last. */
   readonly parameters: readonly ParameterDescription[];
   readonly promotable: boolean;
 }
@@ -47,24 +47,32 @@ export async function describeAgent(text: string, env: Environment): Promise<Age
     .map((parameter) => ({
       ...describe(parameter),
       required: parameter.required,
+      suggested: ACCESS_PARAMETERS.includes(parameter.name),
       aliases: aliasesOf(parameter, parameters),
       secret: secret.test(parameter.name),
     }));
   const ofFencer = (name.standard === 'stonith' ? FENCING_PARAMETERS.options : [])
     .filter((option) => !own.some((each) => each.name === option.name))
     .map((option) => ({ ...describe(option), suggested: TARGET_PARAMETERS.includes(option.name) }));
-  const shown = [...own, ...ofFencer];
   return {
     name: text,
     short,
     long,
-    parameters: [...shown.filter(({ advanced }) => !advanced), ...shown.filter(({ advanced }) => advanced)],
+    parameters: [...own, ...ofFencer].sort((a, b) => rankOf(a) - rankOf(b)),
     promotable: actions.some((action) => action.name === 'promote'),
   };
 }
 
 /** They tell the fencer which nodes a device can fence. */
 const TARGET_PARAMETERS = ['pcmk_host_map', 'pcmk_host_list'];
+
+/** The usual names of an address and a login. Fence agents declare these optional, although they need them. */
+const ACCESS_PARAMETERS = ['ip', 'ipaddr', 'host', 'hostname', 'username', 'login', 'userid', 'password', 'passwd'];
+
+function rankOf({ name, required, suggested, advanced }: ParameterDescription): number {
+  const access = ACCESS_PARAMETERS.indexOf(name);
+  return access >= 0 ? access - ACCESS_PARAMETERS.length : required ? 0 : suggested ? 1 : advanced ? 3 : 2;
+}
 
 const describe = ({
   name,

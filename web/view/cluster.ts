@@ -1,16 +1,11 @@
-import { withoutInstance } from '../../cib/cluster/find.js';
 import { holdOf } from '../../cib/cluster/held-nodes.js';
-import { historyKey } from '../../cib/cluster/history/operation.js';
-import { readEntry } from '../../cib/cluster/history/record.js';
-import { exitText } from '../../cib/cluster/history/text.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
-import { outermost, primitivesOf } from '../../cib/cluster/model/relations.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { failedRollbacksIn, type Trial } from '../../cib/document/trial.js';
 import { isTrue } from '../../cib/options/boolean.js';
-import { SecretSearch, secretsIn, type TextMask } from '../../cib/options/secret-text.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import { clusterOptions, optionValue, sectionEntries, sectionIn, settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -21,27 +16,15 @@ import { makeDevice, mayTarget, UNKNOWN_AGENT } from '../../lib/fencing/device.j
 import { Topology } from '../../lib/fencing/topology.js';
 import { nodesOutOfSight } from '../../lib/services/account.js';
 import { connectivityText, shownAttributes } from '../../lib/status/attributes.js';
-import { shownFailures } from '../../lib/status/failures.js';
 import { fencingText, laterSuccess } from '../../lib/status/fencing-history.js';
 import { healthOf, stateText } from '../../lib/status/node-state.js';
-import { parseOperationKey } from '../../lib/status/operation-key.js';
 import { shownTickets } from '../../lib/status/tickets.js';
-import { ALL } from '../../lib/status/view.js';
 import { constraintViews } from './constraints.js';
+import { failureViews, maskOfSecrets } from './failures.js';
 import { recentEvents } from './recent.js';
 import { rowsOf } from './resources.js';
 import { serviceViews } from './services.js';
-import type {
-  AccessView,
-  ClusterView,
-  FailureView,
-  FencingView,
-  LevelView,
-  NodeState,
-  NodeView,
-  Pair,
-  Summary,
-} from './view.js';
+import type { AccessView, ClusterView, FencingView, LevelView, NodeState, NodeView, Pair, Summary } from './view.js';
 
 /** Older fencing actions are in the logs. */
 const MAX_FENCING_ACTIONS = 50;
@@ -220,42 +203,6 @@ function stateOf(node: Node): NodeState {
   if (!node.online) return 'offline';
   if (node.standby || node.standbyOnFail) return 'standby';
   return node.maintenance ? 'maintenance' : 'online';
-}
-
-/** The executor has masked the exit reasons by the built-in names only. */
-function maskOfSecrets({ cib }: Cluster, secret: RegExp): TextMask {
-  let search: SecretSearch | undefined;
-  return (text) => {
-    search ??= new SecretSearch().addStored(secretsIn(cib.child('configuration'), secret));
-    return search.everywhere(text);
-  };
-}
-
-function failureViews(cluster: PresentCluster, hide: TextMask): FailureView[] {
-  const failures = shownFailures(cluster, { onlyNodes: ALL, onlyResources: ALL });
-  if (failures.length === 0) return [];
-  const services = new Map(primitivesOf(cluster).map((each) => [withoutInstance(each.id), outermost(each).id]));
-  return failures
-    .flatMap((operation) => failureView(operation, hide))
-    .map((failure) => ({ ...failure, service: services.get(withoutInstance(failure.resource)) }));
-}
-
-function failureView(operation: Element, hide: TextMask): FailureView[] {
-  const key = parseOperationKey(historyKey(operation));
-  if (!key) return [];
-  const node = operation.get('uname') ?? '';
-  const { exit, reason, time } = readEntry(operation);
-  return [
-    {
-      id: `${historyKey(operation)}@${node}`,
-      resource: key.resource,
-      node,
-      task: key.task,
-      result: exitText(exit),
-      ...(reason && { reason: hide(reason) }),
-      ...(time > 0 && { time }),
-    },
-  ];
 }
 
 function fencingView(action: FencingAction, history: readonly FencingAction[]): FencingView {

@@ -1,17 +1,25 @@
 import { addTo } from '../../cib/order/lists.js';
+import { posixPattern } from '../../cib/posix/pattern.js';
 import { isRelocation } from '../../cib/references/relocation.js';
 import {
   actionsOf,
+  type ColocatedPair,
   type ConfiguredConstraint,
   type ConstraintKind,
   type ConstraintSet,
+  colocatedPairs,
+  type Expand,
+  isSequential,
   listedConstraints,
+  needsAnyOne,
+  type OrderedPair,
+  orderedPairs,
+  orderKindOf,
   resourcesIn,
   sectionEntries,
 } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { isNegative, withoutSign } from '../../tools/pcs/constraint/show.js';
-import { boolean } from '../../tools/pcs/output/fields.js';
 import { ruleText } from '../../tools/pcs/rules/text.js';
 import { currentRole } from '../../tools/pcs/validation/schema.js';
 import type { ConstraintLink, ConstraintView } from './view.js';
@@ -23,21 +31,34 @@ const VERBS: Readonly<Record<string, string>> = {
   demote: 'is demoted',
 };
 const SERIALIZED = 'is serialized with';
+const KIND_SUFFIXES: Readonly<Record<string, string>> = { Optional: ' (optional)', Serialize: ' (serialized)' };
 
 /** Constraints as sentences. */
 export function constraintViews(cib: Element): ConstraintView[] {
-  const members = membersByName(cib);
-  return listedConstraints(cib)
-    .map(asWritten)
-    .map((constraint) => {
-      const found = constraint.resources.flatMap((id) => members.get(id) ?? []);
-      if (found.length === 0) return constraint;
-      const named = (id: string): string[] => members.get(id) ?? [id];
-      const links = constraint.links?.flatMap(({ from, to, label }) =>
-        named(from).flatMap((first) => named(to).map((then) => ({ from: first, to: then, label }))),
-      );
-      return { ...constraint, members: found, ...(links && { links }) };
-    });
+  const named = membersByName(cib);
+  const services = resourcesIn(cib).flatMap(({ id, element }) => (element.parent?.name === 'resources' ? id : []));
+  return listedConstraints(cib).map((constraint) => {
+    const { id, kind, dependent, primary, sets, pattern } = constraint;
+    const sides = (kind === 'order' ? [primary, dependent] : [dependent, primary]).flatMap((side) => side.id || []);
+    const resources = sets.length === 0 ? sides : sets.flatMap(({ members }) => members);
+    const members =
+      pattern === undefined ? resources.flatMap((each) => named.get(each) ?? []) : matching(pattern, services);
+    const sentence = SENTENCES[kind](constraint, (each) => named.get(each) ?? [each]);
+    return {
+      ...sentence,
+      id,
+      kind,
+      resources,
+      temporary: isRelocation({ id }),
+      ...(members.length > 0 && { members }),
+    };
+  });
+}
+
+function matching(pattern: string, ids: readonly string[]): string[] {
+  const isInverted = pattern.startsWith('!');
+  const regex = posixPattern(pattern.slice(Number(isInverted)));
+  return regex ? ids.filter((id) => regex.test(id) !== isInverted) : [];
 }
 
 /** The resources of each tag and template. */
@@ -52,46 +73,32 @@ function membersByName(cib: Element): Map<string | undefined, string[]> {
   return members;
 }
 
-function asWritten(constraint: ConfiguredConstraint): ConstraintView {
-  const { id, kind, dependent, primary, sets } = constraint;
-  const { text, ...graph } = SENTENCES[kind](constraint);
-  const sides = (kind === 'order' ? [primary, dependent] : [dependent, primary]).flatMap((side) => side.id || []);
-  const resources = sets.length === 0 ? sides : sets.flatMap(({ members }) => members);
-  return { ...graph, id, kind, text, resources, temporary: isRelocation({ id }) };
-}
-
 type Sentence = Pick<ConstraintView, 'text' | 'links' | 'note'>;
 
-const SENTENCES: Readonly<Record<ConstraintKind, (constraint: ConfiguredConstraint) => Sentence>> = {
+const SENTENCES: Readonly<Record<ConstraintKind, (constraint: ConfiguredConstraint, expand: Expand) => Sentence>> = {
   location({ dependent, pattern, sets, node, score, rules }) {
     const note = rules.length > 0 ? rules.map(rulePreference).join('; ') : preference(score, `${node}`);
     if (sets.length > 0) return { text: `${sets.map(setText).join(', ')}: each ${note}`, note };
     return { text: `${withRole(dependent.id || `resources matching ${pattern}`, dependent.role)} ${note}`, note };
   },
-  colocation({ dependent, primary, sets, score }) {
+  colocation(colocation, expand) {
+    const { dependent, primary, sets, score } = colocation;
     const how = isNegative(score) ? 'anti-colocated' : 'colocated';
-    if (sets.length > 0) {
-      // A set depends on the one after it.
-      const links = setLinks(sets.toReversed(), colocationLabel(score));
-      return { text: `${sets.map(setText).join(' with ')}: ${how}${scoreSuffix(score)}`, links };
-    }
-    const text = `${withRole(dependent.id, dependent.role)} is ${how} with ${withRole(primary.id, primary.role)}`;
-    const links = [{ from: primary.id, to: dependent.id, label: colocationLabel(score, primary.role) }];
-    return { text: text + scoreSuffix(score), links };
+    const text =
+      sets.length > 0
+        ? `${sets.map(setText).join(' with ')}: ${how}`
+        : `${withRole(dependent.id, dependent.role)} is ${how} with ${withRole(primary.id, primary.role)}`;
+    return { text: text + scoreSuffix(score), links: colocatedPairs(colocation, expand).map(colocationLink) };
   },
-  order(order) {
-    const { element, dependent, primary, sets, score } = order;
-    const isSerial = element.get('kind') === 'Serialize';
-    if (sets.length > 0)
-      return { text: sets.map(setText).join(', then '), links: setLinks(sets, isSerial ? SERIALIZED : 'starts after') };
-    const links = (label: string): ConstraintLink[] => [{ from: primary.id, to: dependent.id, label }];
-    if (isSerial) return { text: `${dependent.id} ${SERIALIZED} ${primary.id}`, links: links(SERIALIZED) };
+  order(order, expand) {
+    const { element, dependent, primary, sets } = order;
+    const links = orderedPairs(order, expand).map(orderLink);
+    const kind = orderKindOf(element);
+    const suffix = KIND_SUFFIXES[kind] ?? '';
+    if (sets.length > 0) return { text: sets.map(orderedSetText).join(', then ') + suffix, links };
+    if (kind === 'Serialize') return { text: `${dependent.id} ${SERIALIZED} ${primary.id}`, links };
     const [first, then] = actionsOf(order);
-    const optional = element.get('kind') === 'Optional' || score === '0' ? ' (optional)' : '';
-    return {
-      text: `${first} ${primary.id}, then ${then} ${dependent.id}${optional}`,
-      links: links(`${VERBS[then]} after${first === 'start' ? '' : ` ${first} of`}${optional}`),
-    };
+    return { text: `${first} ${primary.id}, then ${then} ${dependent.id}${suffix}`, links };
   },
   ticket({ element, dependent, sets }) {
     const ticket = `ticket ${element.get('ticket') ?? ''}`;
@@ -110,23 +117,26 @@ function rulePreference(rule: Element): string {
   return preference(rule.get('score'), `nodes where ${ruleText(rule)}`);
 }
 
-const colocationLabel = (score: string | undefined, role?: string): string =>
-  `runs ${isNegative(score) ? 'apart from' : 'with'}${role === undefined ? '' : ` ${roleText(role)}`}${scoreSuffix(score)}`;
-
-const isParallel = (set: Element): boolean => boolean(set, 'sequential') === false;
-
-/** Each member of a sequential set depends on the one before it, and each set on the one before it. */
-function setLinks(sets: readonly ConstraintSet[], label: string): ConstraintLink[] {
-  const stages = sets.flatMap(({ element, members }) => (isParallel(element) ? [members] : members.map((id) => [id])));
-  return stages.flatMap((ids, index) =>
-    (stages[index - 1] ?? []).flatMap((from) => ids.map((to) => ({ from, to, label }))),
+function colocationLink({ dependent, dependentRole, primary, primaryRole, score }: ColocatedPair): ConstraintLink {
+  const roles = [dependentRole, primaryRole].map((role) =>
+    role === undefined || role === 'Started' ? '' : ` ${roleText(role)}`,
   );
+  const label = `runs${roles[0]} ${isNegative(score) ? 'apart from' : 'with'}${roles[1]}${scoreSuffix(score)}`;
+  return { from: primary, to: dependent, label };
 }
 
-function setText({ element, members }: ConstraintSet): string {
-  const separator = element.parent?.name !== 'rsc_order' ? ' ' : isParallel(element) ? ' and ' : ', then ';
-  return withRole(members.join(separator), element.get('role'));
+function orderLink({ first, firstAction, next, nextAction, kind, isAlternative }: OrderedPair): ConstraintLink {
+  const after = `${VERBS[nextAction]} after${firstAction === nextAction ? '' : ` ${firstAction} of`}`;
+  const label = kind === 'Serialize' ? SERIALIZED : after + (KIND_SUFFIXES[kind] ?? '');
+  return { from: first, to: next, label: isAlternative ? `${label} (any one)` : label };
 }
+
+const setText = ({ members, role }: ConstraintSet): string => withRole(members.join(' '), role);
+
+const orderedSetText = (set: ConstraintSet): string =>
+  set.members
+    .map((id) => (set.role === undefined ? id : `${set.role} ${id}`))
+    .join(isSequential(set) ? ', then ' : needsAnyOne(set) ? ' or ' : ' and ');
 
 const roleText = (role: string): string => currentRole(role).toLowerCase();
 const withRole = (id: string, role: string | undefined): string =>

@@ -1,10 +1,11 @@
 /** The constraints as a graph of resources, split into its connected parts. */
-import type { ClusterView, ConstraintLink, ResourceState } from './view.js';
+import { isFaulty, type ServiceState } from '../../lib/services/states.js';
+import type { ClusterView, ConstraintLink } from './view.js';
 
 export interface Vertex {
   /** The ID of a resource, tag or template. Only resources have a state. */
   readonly id: string;
-  readonly state: ResourceState | undefined;
+  readonly state: ServiceState | undefined;
   /** Where it runs, then its location and ticket constraints. */
   readonly lines: readonly string[];
 }
@@ -24,19 +25,10 @@ export interface Component {
 
 const MAX_NOTES = 2;
 const MAX_PLACES = 2;
-const STATES: Readonly<Record<ResourceState, string>> = {
-  running: 'running',
-  busy: 'changing',
-  failed: 'failed',
-  unknown: 'state unknown',
-  stopped: 'stopped',
-  off: 'disabled',
-};
 
 type GraphInput = Pick<ClusterView, 'resources' | 'constraints'>;
 
-const DOWN_STATES: ReadonlySet<ResourceState | undefined> = new Set(['failed', 'unknown', 'stopped'] as const);
-const hasOutage = ({ vertices }: Component): number => Number(vertices.some(({ state }) => DOWN_STATES.has(state)));
+const hasOutage = ({ vertices }: Component): number => Number(vertices.some(({ state }) => state && isFaulty(state)));
 
 /** Components with a resource that is down come first, then the largest. */
 export function componentsOf(view: GraphInput): Component[] {
@@ -75,7 +67,7 @@ function verticesOf({ resources, constraints }: GraphInput): Map<string, Vertex>
     const nodes = [...new Set((promoted.length > 0 ? promoted : places).map(({ node }) => node))];
     const where =
       nodes.length === 0 ? '' : ` on ${nodes.length > MAX_PLACES ? `${nodes.length} nodes` : nodes.join(', ')}`;
-    const what = state && (state === 'running' && promoted.length > 0 ? 'promoted' : STATES[state]);
+    const what = state === 'running' && promoted.length > 0 ? 'promoted' : state;
     const shown = all.length > MAX_NOTES ? [all[0] as string, `and ${all.length - 1} more`] : all;
     return { id, state, lines: [what ? what + where : 'tag or template', ...shown] };
   };

@@ -1,3 +1,4 @@
+import { isFaulty } from '../../lib/services/states.js';
 import { PARTLY_STOPPED, shownState } from '../../lib/status/rows/columns.js';
 import type { ClusterView, NodeView, ServiceView, WaitView } from './view.js';
 
@@ -113,7 +114,6 @@ function nodeProblems({ id, state, text, health, kind, held }: NodeView): Proble
 }
 
 /** It does not run as configured, and the cluster is not repairing it. */
-export const isInTrouble = ({ state, activity }: ServiceView): boolean =>
-  activity === undefined && !['running', 'stopped', 'changing'].includes(state);
+export const isInTrouble = ({ state, activity }: ServiceView): boolean => activity === undefined && isFaulty(state);
 
 export const isPartlyStopped = (service: ServiceView): boolean => shownState(service, service.holds) === PARTLY_STOPPED;

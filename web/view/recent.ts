@@ -4,9 +4,10 @@ import { Exit } from '../../cib/cluster/history/operation.js';
 import { callOf } from '../../cib/cluster/history/order.js';
 import { readEntry } from '../../cib/cluster/history/record.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { primitivesIn } from '../../cib/cluster/model/relations.js';
-import type { Resource } from '../../cib/cluster/model/resource.js';
+import { bundleOf, primitivesIn } from '../../cib/cluster/model/relations.js';
+import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { operationsOn } from '../../cib/cluster/placement/instances.js';
+import { configuredIdOf } from '../../cib/cluster/placement/services.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { newestFirst } from './order.js';
 import { failureText } from './services.js';
@@ -50,23 +51,33 @@ function failureEvent(failure: FailureView): EventView[] {
 }
 
 interface ServiceAction {
-  readonly service: string;
+  /** A service, or one of its members. */
+  readonly subject: string;
   /** Such as `started on node1`. */
   readonly phrase: string;
   readonly time: number;
 }
 
-/** On each node, the last successful change of role of any part of a service. A move's start implies its stop. */
+/** An action names the service if it is the last one of every member, and otherwise the members. */
 function lastActions(service: Resource): ServiceAction[] {
-  const primitives = primitivesIn([service]);
-  const actions = service.cluster.nodes.flatMap((node) => {
+  // The parts of a bundle run on different nodes, and are generated.
+  const members = groupBy(primitivesIn([service]), (each) => (bundleOf(each) ? service.id : configuredIdOf(each)));
+  const actions = [...members].flatMap(([id = service.id, instances]) => lastActionsOf(id, instances, service.cluster));
+  return [...groupBy(actions.sort(newestFirst), ({ phrase }) => phrase).values()].flatMap((same) =>
+    same.length === members.size ? { ...(same[0] as ServiceAction), subject: service.id } : same,
+  );
+}
+
+/** On each node, the last successful change of role. A move's start implies its stop. */
+function lastActionsOf(subject: string, instances: readonly Primitive[], { nodes }: Cluster): ServiceAction[] {
+  const actions = nodes.flatMap((node) => {
     const { task = '', time = 0 } =
-      primitives
+      instances
         .flatMap((each) => operationsOn(each, node))
         .sort((a, b) => callOf(b) - callOf(a))
         .map(readEntry)
         .find(({ task, exit }) => exit === Exit.ok && Object.hasOwn(VERBS, task)) ?? {};
-    return time > 0 ? { service: service.id, phrase: `${VERBS[task]} ${node.name}`, time, task } : [];
+    return time > 0 ? { subject, phrase: `${VERBS[task]} ${node.name}`, time, task } : [];
   });
   return actions.filter(
     ({ task, time }) => task !== 'stop' || !actions.some((each) => each.task !== 'stop' && each.time >= time),
@@ -78,7 +89,7 @@ function actionEvents(actions: readonly ServiceAction[]): EventView[] {
   return bursts
     .map((burst): EventView => {
       const { phrase, time } = burst[0] as ServiceAction;
-      const names = burst.map(({ service }) => service);
+      const names = burst.map(({ subject }) => subject);
       return { id: `${phrase} ${time}`, time, text: `${firstOf(names, MAX_NAMED)} ${phrase}`, isFault: false };
     })
     .sort(newestFirst);

@@ -8,9 +8,8 @@ import type { Element } from '../../cib/xml/element.js';
 import { accountOf } from '../../lib/services/account.js';
 import { thresholdNodes } from '../../lib/services/holds.js';
 import { replicasOf, replicaText } from '../../lib/services/replicas.js';
-import type { ServiceState } from '../../lib/services/states.js';
 import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
-import type { Place, ResourceState, ResourceView } from './view.js';
+import type { Place, ResourceView } from './view.js';
 
 /** One row for each configured resource, however many instances it has. A cloned primitive shares its clone's row. */
 export const rowsOf = (cluster: PresentCluster): ResourceView[] =>
@@ -32,25 +31,13 @@ function withLabels(rows: readonly ResourceView[], cib: Element): ResourceView[]
   });
 }
 
-const STATES: Readonly<Record<ServiceState, ResourceState>> = {
-  'multi-active': 'failed',
-  failed: 'failed',
-  unreachable: 'unknown',
-  unknown: 'unknown',
-  down: 'stopped',
-  degraded: 'running',
-  changing: 'busy',
-  stopped: 'off',
-  running: 'running',
-};
-
 /** @param instances of one configured resource */
 function rows(instances: readonly Resource[], depth: number, parent: string | undefined): ResourceView[] {
   const [first] = instances;
   if (!first) return [];
   const id = first.xml.id ?? first.id;
   const account = accountOf(instances);
-  const state = STATES[account.state === 'degraded' && account.down.length > 0 ? 'down' : account.state];
+  const { state } = account;
   const lacksPrimary = account.unpromoted.length > 0;
   const replicas = replicasOf(instances).map((each) => ({ node: each.node, text: replicaText(each) }));
   const notes = { ...(lacksPrimary && { lacksPrimary }), ...(replicas.length > 0 && { replicas }) };

@@ -10,7 +10,7 @@ import { accountOf, excessText } from '../../lib/services/account.js';
 import { causeLines } from '../../lib/services/cause.js';
 import { causesOf } from '../../lib/services/causes.js';
 import { hasSubject, holdsInColumn, summarisedHolds } from '../../lib/services/hold.js';
-import { isSettled } from '../../lib/services/states.js';
+import { isSettled, type ServiceState } from '../../lib/services/states.js';
 import { changesByService } from '../../lib/status/rows/activity.js';
 import type { Row } from '../../lib/status/rows/columns.js';
 import { rowsOf } from '../../lib/status/rows/rows.js';
@@ -41,7 +41,7 @@ export function serviceViews({ cluster, scheduled, failures, hide }: Sources): S
     const journey = activity === null ? undefined : journeyOf(changes?.get(id) ?? []);
     return {
       id,
-      state,
+      state: state as ServiceState,
       ...(activity !== null && { activity }),
       holds: summarisedHolds(holdsInColumn(holds)),
       ...(cause !== '' && { cause: hide(cause) }),

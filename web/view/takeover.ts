@@ -71,8 +71,8 @@ export function findingsBesideMatrix(view: ClusterView, findings: readonly Healt
   return [...groups.values()].flatMap((similar) => {
     if (similar.length === 1) return similar;
     const services = new Set(similar.map(({ resource = '' }) => index.get(resource)?.id ?? resource));
-    const text = `if this node fails, no other node can take over ${firstOf([...services], MAX_NAMED)}`;
-    return { ...(similar[0] as HealthFinding), text };
+    const first = similar[0] as HealthFinding;
+    return { ...first, text: first.text.replace(/(?<=take over ).*/, firstOf([...services], MAX_NAMED)) };
   });
 }
 

@@ -1,9 +1,7 @@
 /** The geometry of an incident's timeline. */
 
-import { groupBy } from '../../cib/order/lists.js';
-import type { GroupIndex } from '../../cib/view/view.js';
 import { secondsText } from '../../lib/history/incidents/format.js';
-import type { Incident, Interruption, Step } from '../../lib/history/incidents/incident.js';
+import type { Incident, Step } from '../../lib/history/incidents/incident.js';
 
 export interface Axis {
   /** Labelled with the time since the first resource went down. */
@@ -32,18 +30,6 @@ export function axisOf({ start, cause, steps, interruptions }: Incident): Axis {
   }));
   return { ticks, percent: (time) => Math.min(100, Math.max(0, (100 * (time - zero + lead)) / (length + lead))) };
 }
-
-export interface ServiceLane {
-  readonly service: string;
-  /** Those of the member that was down longest. */
-  readonly interruptions: readonly Interruption[];
-}
-
-/** @param interruptions the longest first */
-export const serviceLanes = (interruptions: readonly Interruption[], services: GroupIndex): ServiceLane[] =>
-  [...groupBy(interruptions, ({ resource }) => services.get(resource.replace(/:\d+$/, ''))?.id ?? resource)].map(
-    ([service, all]) => ({ service, interruptions: all.filter(({ resource }) => resource === all[0]?.resource) }),
-  );
 
 const MAX_ROWS = 5;
 

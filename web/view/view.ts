@@ -1,3 +1,5 @@
+import type { ServiceState } from '../../lib/services/states.js';
+
 /**
  * The cluster as plain data, built by the server and rendered in the browser. List entries have IDs, which keeps the
  * difference between two views small.
@@ -105,7 +107,7 @@ export interface NodeView extends Entry {
 
 /** A row of `crm get services`. */
 export interface ServiceView extends Entry {
-  readonly state: string;
+  readonly state: ServiceState;
   readonly activity?: string;
   readonly holds: readonly string[];
   /** Why it is in trouble, or its last failure. */
@@ -126,18 +128,6 @@ export interface EventView extends Entry {
   readonly resource?: string;
 }
 
-export type ResourceState =
-  | 'running'
-  /** An action is pending. */
-  | 'busy'
-  | 'failed'
-  /** The resource was active on a node that is now lost. */
-  | 'unknown'
-  /** The resource is enabled but not running. */
-  | 'stopped'
-  /** The resource is disabled. */
-  | 'off';
-
 export interface ResourceView extends Entry {
   readonly kind: 'primitive' | 'group' | 'clone' | 'bundle';
   /** The ID of its group, clone or bundle. */
@@ -145,7 +135,7 @@ export interface ResourceView extends Entry {
   readonly depth: number;
   /** The agent of a primitive or cloned primitive, such as `ocf:heartbeat:IPaddr2`. */
   readonly agent?: string;
-  readonly state: ResourceState;
+  readonly state: ServiceState;
   readonly places: readonly Place[];
   /** Nodes on which its fail count has reached the `migration-threshold`. */
   readonly excluded?: readonly string[];
@@ -192,7 +182,7 @@ export interface ConstraintView extends Entry {
   readonly resources: readonly string[];
   /** Created by a move or ban, and in effect until it is cleared. */
   readonly temporary: boolean;
-  /** The resources of the tags and templates among those. */
+  /** The resources of the tags and templates among those, or the services that match its pattern. */
   readonly members?: readonly string[];
   /** For orders and colocations. */
   readonly links?: readonly ConstraintLink[];

@@ -1,3 +1,4 @@
+import { CLONE_OPTIONS } from '../../../cib/options/clone.js';
 import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -19,8 +20,8 @@ const RESOURCE_META = [
   ...['remote-node', 'remote-port', 'remote-addr', 'remote-connect-timeout', 'remote-allow-migrate'],
 ];
 export const CLONE_META = [
-  ...['clone-max', 'clone-node-max', 'clone-min', 'notify', 'globally-unique', 'ordered', 'interleave', 'promotable'],
-  ...['promoted-max', 'promoted-node-max', 'master-max', 'master-node-max', 'clone-state'],
+  ...CLONE_OPTIONS.flatMap(({ name, alias }) => (alias ? [name, alias] : name)),
+  'clone-state',
 ];
 const META: Readonly<Record<string, ReadonlySet<string>>> = {
   primitive: new Set(RESOURCE_META),

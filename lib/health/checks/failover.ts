@@ -37,12 +37,25 @@ export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
     // The quorum and fencing checks already report these cases.
     if (losesQuorum || isUnfenceable) continue;
     const outages = outagesIn(consequence);
-    if (outages.length > 0) yield* explainOutages(survey, node, outages, obstacles);
+    if (consequence.losesQuorum && !membership && cluster.options.noQuorumPolicy !== 'ignore')
+      yield* outages.map((resource) => lostWithQuorum(survey, node, resource));
+    else if (outages.length > 0) yield* explainOutages(survey, node, outages, obstacles);
     for (const downtime of consequence.downtime) {
       const { resource } = downtime;
       yield finding('downtime', `if this node fails, ${downtimeText(downtime)}`, { node, resource, downtime });
     }
   }
+}
+
+/** Without Corosync's facts the votes may be assumed, so this is only a warning, unlike `quorum-at-risk`. */
+function lostWithQuorum({ votes }: Survey, node: string, resource: string): HealthFinding {
+  const cause = `the cluster loses quorum${votes ? '' : ' (assuming one vote per node)'}`;
+  return finding('no-failover', `if this node fails, ${cause}, and no other node can take over ${resource}`, {
+    node,
+    resource,
+    nodes: [node],
+    inspect: crm('corosync', 'status', 'quorum'),
+  });
 }
 
 function* explainOutages(

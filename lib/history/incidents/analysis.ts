@@ -62,6 +62,9 @@ interface ClassifiedOutage {
   readonly isFenceDevice: boolean;
 }
 
+const isServiceOutage = (found: ClassifiedOutage | undefined): found is ClassifiedOutage =>
+  found !== undefined && !found.isPartial && !found.isFenceDevice;
+
 /** Not safe for concurrent use: await each method call before the next. */
 export class Analysis {
   private readonly evidence: Evidence;
@@ -103,7 +106,7 @@ export class Analysis {
     const byCause = new Map<string, { interruptions: Interruption[]; spans: Set<Span>; hasFault: boolean }>();
     for (const outage of await this.outagesAround(range)) {
       const finding = await this.classify(outage);
-      if (!finding || finding.isPartial || finding.isFenceDevice) continue;
+      if (!isServiceOutage(finding)) continue;
       const { cause, hasFault = false } = await this.causes.of(outage);
       const group = byCause.get(causeKey(cause)) ?? { interruptions: [], spans: new Set(), hasFault };
       byCause.set(causeKey(cause), group);
@@ -128,6 +131,24 @@ export class Analysis {
       };
     });
     return incidents.filter(({ start, end }) => overlaps(Date.parse(start), end ? Date.parse(end) : NEVER, range));
+  }
+
+  /** The last incidents of a period, oldest first. It spares the replays for earlier ones. */
+  async newest(count: number, range: TimeRange = {}): Promise<Incident[]> {
+    const causes = new Set<string>();
+    for (const outage of this.outages.toSorted((a, b) => b.start - a.start)) {
+      if (outage.start < (range.since ?? 0)) break;
+      if (outage.isPartial || isMigration(outage) || outage.start > (range.until ?? NEVER)) continue;
+      if (!isServiceOutage(await this.classify(outage))) continue;
+      causes.add(causeKey((await this.causes.of(outage)).cause));
+      if (causes.size < count) continue;
+      const found = (await this.incidents({ ...range, since: outage.start })).slice(-count);
+      // If one began earlier, an incident that has ended before this outage may be newer than it.
+      const since = Date.parse(found[0]?.start ?? '');
+      if (!(since < outage.start)) return found;
+      return (await this.incidents({ ...range, since: Math.max(since, range.since ?? 0) })).slice(-count);
+    }
+    return (await this.incidents(range)).slice(-count);
   }
 
   /** The outages of a period, and those that may share their causes. Each one costs replays of the scheduler. */

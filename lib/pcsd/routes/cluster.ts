@@ -9,7 +9,7 @@ import {
 } from '../cluster.js';
 import type { HttpResponse } from '../exchange.js';
 import { BadRequest, type ItemResult, result } from '../files.js';
-import { PATHS, type PcsdHost, type ProgramResult, type ServiceName } from '../host.js';
+import { PATHS, type PcsdHost, type ProgramResult, type ServiceName, type ServiceState } from '../host.js';
 import { forwardable } from './forwarding.js';
 import { type Form, itemsOf, json, type Routes, refused, results } from './route.js';
 
@@ -59,9 +59,11 @@ async function manageServices(form: Form, host: PcsdHost): Promise<HttpResponse>
   return results('actions', done);
 }
 
+export const serviceStates = async (host: PcsdHost): Promise<Record<string, ServiceState>> =>
+  Object.fromEntries(await Promise.all(REPORTED_SERVICES.map(async (name) => [name, await host.state(name)] as const)));
+
 async function hostStatus(host: PcsdHost): Promise<HttpResponse> {
-  const found = await Promise.all(REPORTED_SERVICES.map(async (name) => [name, await host.state(name)] as const));
-  const services = Object.fromEntries(found);
+  const services = await serviceStates(host);
   const flags = (['corosync', 'pacemaker'] as const).flatMap((name) => [
     [name, services[name]?.running],
     [`${name}_enabled`, services[name]?.enabled],

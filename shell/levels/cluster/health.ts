@@ -67,7 +67,13 @@ export const HEALTH = command({
       inspect: maybe(text('A command line that helps to find the remedy')),
       requested: maybe(flag('The check was left out on request, which does not fail --strict')),
       resources: maybe(list('resource', text(), 'For recovery-blocked: those that would stay down')),
-      nodes: maybe(list('node', text(), 'For quorum-at-risk: those whose failure would cost the others their quorum')),
+      nodes: maybe(
+        list(
+          'node',
+          text(),
+          'For quorum-at-risk and no-failover: those whose failure would cost the others their quorum',
+        ),
+      ),
       downtime: maybe(DOWNTIME),
     }),
   ),

@@ -40,7 +40,15 @@ const incidentsOf = (incidents: readonly Incident[], { primitives, containers }:
     return interruptions.length > 0 ? { ...incident, interruptions } : [];
   });
 
-const ALL = { all: { flags: ['--all'], summary: 'list every resource of an incident' } } as const;
+const OPTIONS = {
+  all: { flags: ['--all'], summary: 'list every resource of an incident' },
+  count: { flags: ['-n', '--count'], value: 'COUNT', summary: 'only this many incidents, the newest' },
+} as const;
+
+function countOf(given: string): number {
+  if (/^[1-9]\d*$/.test(given)) return Number(given);
+  throw new CibError('EINVAL', `invalid number of incidents '${given}': expected a positive integer`);
+}
 
 export const INCIDENTS = command({
   name: 'incidents',
@@ -49,15 +57,18 @@ export const INCIDENTS = command({
   help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. Resources, tags and patterns select the interruptions of those resources. The text shows eight resources for each incident, or with --all every one.',
   examples: ['incidents --since friday', 'incidents website'],
   effect: 'inspects',
-  grammar: withRange(wordsBeforeRange(orAnyName(RESOURCE)), ALL),
+  grammar: withRange(wordsBeforeRange(orAnyName(RESOURCE)), OPTIONS),
   skill: 'administrator',
   async run({ input: words, options, range }, session): Promise<CommandResult<Incident[] | string>> {
+    const count = options.count === undefined ? undefined : countOf(options.count);
     const explorer = await evidenceIn(session, range);
     requireResources(explorer.report, words);
     const { from, to } = explorer;
     const { analysis, messages } = await analyse(explorer, session);
-    const all = await analysis.incidents({ since: from && 1000 * from, until: to && 1000 * to });
-    const value = words.length === 0 ? all : incidentsOf(all, subjectsIn(explorer.report, words));
+    const period = { since: from && 1000 * from, until: to && 1000 * to };
+    const all = await (count && words.length === 0 ? analysis.newest(count, period) : analysis.incidents(period));
+    const selected = words.length === 0 ? all : incidentsOf(all, subjectsIn(explorer.report, words));
+    const value = count ? selected.slice(-count) : selected;
     if (value.length === 0) messages.push({ level: 'info', text: 'no incidents found' });
     if (session.options.format !== 'text') return { value, messages };
     const full = incidentsText(value, Number.POSITIVE_INFINITY);

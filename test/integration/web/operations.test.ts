@@ -1,14 +1,17 @@
 /** The page's operations on a running cluster. */
+import { join } from 'node:path';
 import t from 'tap';
 import { openLive } from '../../../lib/clients/cib/live.js';
-import { applyChange, plan } from '../../../web/change/plan.js';
+import { systemClock } from '../../../lib/os/time/clock.js';
+import { Outcomes } from '../../../web/change/outcomes.js';
+import { applyChange, type Planner, plan } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
 import { startLab } from '../../harness/lab-shell.js';
 
 const planner = { previews: new Previews(), now: Date.now, mayGrant: true };
 
 t.test('an operation has the plan id of crm, and acts only once it is approved', { timeout: 240_000 }, async (t) => {
-  const { sh } = await startLab(t, 3);
+  const { sh, directory } = await startLab(t, 3);
   const succeed = async (script: string): Promise<string> => {
     const { status, output } = await sh(script);
     t.equal(status, 0, script, { output });
@@ -39,6 +42,24 @@ t.test('an operation has the plan id of crm, and acts only once it is approved',
     await operate('resource restart a', 'resource restart a', `cibadmin -Q --xpath "//lrm_resource[@id='a']"`);
     t.match(await operate('resource move a node3', 'resource move a node3', 'crm_resource -W -r a'), 'node3');
     t.notMatch(await succeed('cibadmin -Q -o constraints'), 'cli-');
+    await t.test('a move whose start fails has a verdict with that failure', async (t) => {
+      const state = join(directory, 'state');
+      const rule = (node: string) => `params rule '#uname' eq ${node} state=${state}/${node}/b`;
+      await succeed(
+        `mkdir -p ${state}/node1; crm configure primitive b ocf:metronome:Dummy ${rule('node1')} ${rule('node2')} meta target-role=Stopped`,
+      );
+      await succeed('crm configure location home b 1: node1; crm -w resource start b');
+      const outcomes = new Outcomes(systemClock);
+      const follow: Planner['follow'] = (change) => outcomes.follow(undefined, () => openLive(env, 'test'), change);
+      const request = { kind: 'operation', name: 'move', subject: 'b', node: 'node2' } as const;
+      const { digest } = await plan(client, request, planner);
+      const { outcome = '' } = await applyChange(client, request, { digest }, { ...planner, follow });
+      let progress = await outcomes.progressOf(outcome, undefined, 0);
+      while (!progress.verdict) progress = await outcomes.progressOf(outcome, undefined, progress.actions);
+      t.equal(progress.verdict, 'failed');
+      t.match(progress.lines.join('\n'), /start of b on node2: .*b is running on node1/s);
+      t.notMatch(await succeed('cibadmin -Q -o constraints'), 'cli-');
+    });
     const failCount = 'crm_failcount -G -r a -N node3 -q';
     await succeed('crm_resource --fail -r a -N node3');
     await succeed(`timeout 60 sh -c 'until [ "$(${failCount})" != 0 ]; do sleep 0.1; done'`);

@@ -10,6 +10,7 @@ import { PATHS } from '../../../lib/pcsd/host.js';
 import { pcsWebUi, type SiteServices } from '../../../web/pcs-web-ui/handlers.js';
 import { clusterStatus } from '../../../web/pcs-web-ui/status.js';
 import { cibWith, meta, pairs, primitive } from '../../harness/cib.js';
+import { clusterOf } from '../../harness/histories.js';
 import { FakeHost } from '../../harness/pcsd-host.js';
 
 const NOW = Date.UTC(2026, 0, 1);
@@ -59,6 +60,38 @@ t.test('the status of a cluster', async (t) => {
       rsc_order: [{ id: 'o', sets: [{ id: 's', resources: ['a', 'd'] }] }],
     },
   });
+});
+
+t.test('a resource has a message for each failure', async (t) => {
+  const resources = `${primitive('a')}<clone id="c">${primitive('d')}</clone>`;
+  const cib = clusterOf({ resources, history: ['n1 a start failed', 'n2 d start failed', 'n1 d start'] });
+  const explained = cib.replace('rc-code="1"', 'rc-code="1" exit-reason="no data directory"');
+  const [a, c] = clusterStatus(unpack(parseXml(explained), { now: NOW }), 'alice').resource_list;
+  t.match(a, { error_list: [{ message: /^start of a failed on n1: no data directory \(2025-12-31 23:59:58 UTC\)$/ }] });
+  t.match(c?.member, { error_list: [{ message: /^start of d failed on n2: / }] });
+});
+
+t.test("a node's services are as its host reports them", async (t) => {
+  const host = new FakeHost();
+  host.files.set(PATHS.corosync, 'nodelist {\nnode {\nname: n1\n}\nnode {\nname: n2\n}\n}\n');
+  host.enabled.add('pacemaker');
+  host.running.add('pacemaker').add('pcsd');
+  const client = { call: async () => ({ output: parseXml(CIB) }), async close() {} };
+  const services = { userOf: () => ({ name: 'alice', groups: [] }), cib: async () => client, now: () => NOW };
+  const exchange = {
+    host: Object.assign(host, { labNode: 'n1' }),
+    path: 'paris/cluster_status',
+    request: { headers: { 'x-requested-with': 'XMLHttpRequest' } },
+  };
+  const reply = await pcsWebUi(services as unknown as SiteServices)['managec']?.(exchange as unknown as Exchange);
+  t.match(JSON.parse(String(reply?.body)).node_list, [
+    {
+      services: { pacemaker: { enabled: true, running: true }, pcsd: { enabled: false, running: true } },
+      pacemaker_enabled: true,
+      pcsd_enabled: false,
+    },
+    { warning_list: [{ message: /pcs host auth n2/ }] },
+  ]);
 });
 
 t.test('the status requires a session', async (t) => {

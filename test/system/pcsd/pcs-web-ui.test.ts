@@ -51,6 +51,25 @@ const STAGES: Record<string, Stage> = {
     await hosts.run('node1', `rm ${SETTINGS}`);
   },
 
+  async 'the status has the failures, and the services of each node'(t, hosts) {
+    const status = async () =>
+      JSON.parse((await hosts.run('node1', `${CURL} localhost/managec/hacluster/cluster_status`)).replace(/ 200$/, ''));
+    await hosts.each((host) => hosts.run(host, 'echo hacluster:secret | chpasswd; systemctl start pcsd'));
+    await hosts.run('node1', 'systemctl enable pacemaker');
+    await hosts.run('node2', 'systemctl disable pacemaker; systemctl enable corosync');
+    t.match((await status()).node_list[1].warning_list, [{ message: /pcs host auth node2/ }]);
+    await hosts.until('node1', 'pcs host auth node2 -u hacluster -p secret');
+    const { node_list: nodes, resource_list: resources } = await status();
+    t.match(nodes, [
+      { services: { pacemaker: { enabled: true, running: true } } },
+      { services: { pacemaker: { enabled: false, running: true }, corosync: { enabled: true } } },
+    ]);
+    t.same(nodes[1].warning_list, []);
+    t.match(resources.find(({ id }: { id: string }) => id === 'site').warning_list, [
+      { message: /site failed on node1/ },
+    ]);
+  },
+
   async 'cleanup and refresh'(t, hosts) {
     t.equal(await send(hosts, 'resource_cleanup'), '{"success":"true"} 200');
     await hosts.until('node1', FAIL_COUNT, /value=0/);

@@ -11,6 +11,7 @@ import { pacemakerEvents } from '../../../../lib/history/incidents/read/pacemake
 import { incidentsText, interruptionText } from '../../../../lib/history/incidents/text.js';
 import type { ClusterEvent } from '../../../../lib/os/logging/events.js';
 import type { Input } from '../../../../lib/simulation/causes/difference.js';
+import { fc } from '../../../harness/property.js';
 
 const fact = (second: number, node: string, event: ClusterEvent): Fact => ({
   at: 1000 * second,
@@ -593,4 +594,19 @@ t.test('a planned stop stays planned, unless its start waits for a fencing', asy
   const incidentWith = (facts: Fact[]) => analyse([...stop, ...facts, ...start], { inputs }).incidents();
   t.match(await incidentWith(fencing(20, 25, 'b', 'c')), [{ planned: true, steps: { length: 2 } }]);
   t.match(await incidentWith(fencing(31, 35, 'b', 'c')), [{ planned: false, steps: { length: 3 } }]);
+});
+
+t.test('the newest incidents are the end of the whole list', async (t) => {
+  const outage = fc.record({ resource: fc.constantFrom('web', 'db', 'ip'), start: fc.nat(40), length: fc.nat(15) });
+  for (const outages of fc.sample(fc.array(outage, { maxLength: 8 }), 40)) {
+    const facts = outages.flatMap(({ resource, start, length }, at) => [
+      operation(2, 'a', 'start', resource),
+      operation(10 + 200 * start + at, 'a', 'monitor', resource, FAILED_MONITOR),
+      operation(30 + 200 * (start + length) + at, 'a', 'start', resource),
+    ]);
+    for (const range of [{}, { since: 2_000_000, until: 6_000_000 }]) {
+      const all = await analyse(facts).incidents(range);
+      for (const count of [1, 2, 9]) t.same(await analyse(facts).newest(count, range), all.slice(-count));
+    }
+  }
 });

@@ -30,6 +30,7 @@ export const HISTORY_ROWS: LevelRows = {
     ],
     incidents: [
       { run: ['history source DIR/report', 'history incidents'], prints: /INFO: no incidents found\n/ },
+      { run: ['history source DIR/report', 'history incidents -n 3'], prints: /INFO: no incidents found\n/ },
       { run: ['history source DIR/report', 'history incidents --all'], prints: /INFO: no incidents found\n/ },
     ],
     why: [
