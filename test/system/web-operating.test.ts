@@ -30,7 +30,7 @@ location home { shop ${SINGLES.join(' ')} } 50: node3
 const GATED_AGENT = `#!/bin/sh
 state=$OCF_RESKEY_directory/$OCF_RESKEY_CRM_meta_on_node
 case $1 in
-  meta-data) echo '<resource-agent name="Gated"><version>1.1</version><parameters><parameter name="directory"><content type="string"/></parameter></parameters><actions/></resource-agent>';;
+  meta-data) echo '<resource-agent name="Gated"><version>1.1</version><parameters><parameter name="directory"><content type="string"/></parameter></parameters><actions><action name="start" timeout="120s"/></actions></resource-agent>';;
   start)
     [ "$OCF_RESKEY_CRM_meta_on_node" != node1 ] || exec touch "$state"
     until [ -e "$OCF_RESKEY_directory/gate" ]; do sleep 0.1; done
@@ -74,7 +74,7 @@ t.test('operating', { skip: !CHROMIUM && 'chromium is not installed' }, async (t
       if (pictures)
         await page.screenshot({ path: join(pictures, `${name}-${size.width}.png`), animations: 'disabled' });
       fits &&= await page
-        .locator('html, main, .scroll, .panel')
+        .locator('html, main, .beside:not(.wide) .scroll, .outages, .panel')
         .evaluateAll((all) => all.every((each) => each.scrollWidth <= each.clientWidth));
     }
     return fits;
@@ -144,7 +144,7 @@ t.test('operating', { skip: !CHROMIUM && 'chromium is not installed' }, async (t
     await open('cluster');
     await page.reload();
     const reason = page.locator('tr.critical .reason', { hasText: 'and then clean up' });
-    t.ok(await reason.evaluate((each) => each.scrollHeight <= each.clientHeight));
+    t.ok(await reason.evaluate((each) => each.scrollHeight <= each.clientHeight && each.clientWidth > 600));
     t.ok(await fitsBothScreens('failed'));
   });
 

@@ -374,7 +374,7 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     await headline(/^chat failed on node\d; chat is down/);
     await page.setViewportSize(PHONE);
     await page.getByRole('button', { name: /^Affected/ }).click();
-    t.match(await page.locator('tbody tr').first().innerText(), /chat.*down.*start of chat failed/s);
+    t.match(await page.locator('tbody').innerText(), /^chat.*down.*start of chat failed/s);
     t.ok(
       await page.evaluate(
         '[...document.querySelectorAll("html, main")].every((each) => each.scrollWidth <= innerWidth)',

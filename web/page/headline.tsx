@@ -53,7 +53,7 @@ export function Banner({ view, headline: { level, text, subject, rest } }: Props
         <li class="counts">{countsOf(view)}</li>
         {fault && level === 'good' && (
           <li class="latest">
-            <Linked text={fault.text} subject={fault} /> <time>{timeText(fault.time)}</time>
+            <Linked text={fault.text} subject={fault} /> · <time>{timeText(fault.time)}</time>
           </li>
         )}
         {others.slice(0, MAX_LISTED).map((problem) => (

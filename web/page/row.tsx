@@ -28,55 +28,65 @@ function RowCells({ resource, service, names, isExpanded, isSelected, toggle }: 
   const placeByNode = new Map(places.map((place) => [place.node, place]));
   const { text, level } = conditionOf(resource, service);
   const journey = service?.journey;
+  const style = `resource ${level} depth${Math.min(depth, 3)}${isSelected ? ' selected' : ''}`;
+  const reason = service?.cause !== undefined && (
+    <a class="reason" href={linkTo('resource', id)} title={service.cause}>
+      {service.cause}
+    </a>
+  );
   return (
-    <tr class={`resource ${level} depth${Math.min(depth, 3)}${isSelected ? ' selected' : ''}`}>
-      <th scope="row">
-        {isExpanded !== undefined && (
-          <button
-            type="button"
-            class="fold"
-            aria-expanded={isExpanded}
-            aria-label={`Members of ${id}`}
-            onClick={() => toggle(id)}
-          />
-        )}
-        <a class="name" href={linkTo('resource', id)} title={id}>
-          {id}
-        </a>
-        <span class="about" title={agent}>
-          {(resource.child === undefined && agent?.split(':').at(-1)) || kind}
-        </span>
-        <Staged id={id} />
-      </th>
-      <td class="state">
-        <span class="condition">{text}</span>
-      </td>
-      {[...names].map(([node, name]) => (
-        <Cell
-          key={node}
-          name={name}
-          place={
-            placeByNode.get(node) ??
-            (journey?.to.includes(node) ? NEXT : excluded.includes(node) ? EXCLUDED : undefined)
-          }
-        />
-      ))}
-      <td class="notes">
-        {journey && (
-          <span class="journey">
-            {[journey.from, journey.to].map((nodes) => nodes.map((node) => names.get(node)).join(', ')).join(' → ')}
-          </span>
-        )}
-        {(service?.holds ?? resource.flags).map((hold) => (
-          <Hold key={hold} hold={hold} />
-        ))}
-        {service?.cause !== undefined && (
-          <a class="reason" href={linkTo('resource', id)} title={service.cause}>
-            {service.cause}
+    <>
+      <tr class={style}>
+        <th scope="row">
+          {isExpanded !== undefined && (
+            <button
+              type="button"
+              class="fold"
+              aria-expanded={isExpanded}
+              aria-label={`Members of ${id}`}
+              onClick={() => toggle(id)}
+            />
+          )}
+          <a class="name" href={linkTo('resource', id)} title={id}>
+            {id}
           </a>
-        )}
-      </td>
-    </tr>
+          <span class="about" title={agent}>
+            {(resource.child === undefined && agent?.split(':').at(-1)) || kind}
+          </span>
+          <Staged id={id} />
+        </th>
+        <td class="state">
+          <span class="condition">{text}</span>
+        </td>
+        {[...names].map(([node, name]) => (
+          <Cell
+            key={node}
+            name={name}
+            place={
+              placeByNode.get(node) ??
+              (journey?.to.includes(node) ? NEXT : excluded.includes(node) ? EXCLUDED : undefined)
+            }
+          />
+        ))}
+        <td class="notes">
+          {journey && (
+            <span class="journey">
+              {[journey.from, journey.to].map((nodes) => nodes.map((node) => names.get(node)).join(', ')).join(' → ')}
+            </span>
+          )}
+          {(service?.holds ?? resource.flags).map((hold) => (
+            <Hold key={hold} hold={hold} />
+          ))}
+          {level !== 'critical' && reason}
+        </td>
+      </tr>
+      {/* The last column is too narrow for the cause of an outage. */}
+      {level === 'critical' && reason && (
+        <tr class={`${style} continued`}>
+          <td colSpan={names.size + 3}>{reason}</td>
+        </tr>
+      )}
+    </>
   );
 }
 
