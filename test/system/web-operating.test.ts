@@ -178,5 +178,13 @@ t.test('operating', { skip: !CHROMIUM && 'chromium is not installed' }, async (t
     await page.getByRole('button', { name: 'Preview changes' }).click();
     t.match(await dialog.locator('.command').innerText(), 'ip=192.0.2.1 lanplus=1', 'hidden fields keep their input');
   });
+
+  await t.test('a server that never answers is reported', async (t) => {
+    await page.clock.install();
+    await page.route(/page\/events/, () => {});
+    await Promise.all([page.waitForRequest(/page\/events/), page.reload()]);
+    await page.clock.fastForward(15_000);
+    t.match(await page.getByRole('alert').innerText(), 'No response from the server');
+  });
   t.same(errors, []);
 });

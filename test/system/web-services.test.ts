@@ -226,7 +226,7 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     t.equal(await page.locator('.done').count(), 0, 'the notice of an earlier success is gone');
     t.match(await dialog.locator('.effects').innerText(), /Shutdown\s+node2.*node2 → node[13]/s);
     t.match(await dialog.locator('.effects').innerText(), /node2 → node[13]\s+.*(?:node2 is shutting down|same cause)/);
-    t.match(await dialog.innerText(), 'may start on another node');
+    t.notMatch(await dialog.innerText(), 'may start on', 'the DC keeps the planned destinations');
     t.match(await must('crm_mon -1'), 'Online: [ node1 node2 node3 ]', 'nothing was stopped yet');
     await press('Stop the cluster on node2');
     await dialog.waitFor({ state: 'detached' });

@@ -35,10 +35,11 @@ export function applyUpdate(live: Live, update: Update): Live {
 function pollState(show: (state: State) => void, fail: () => void): () => void {
   let isOn = true;
   const timer = setInterval(() => {
-    get<State>('state?hidden').then(
-      (state) => isOn && show(state),
-      () => isOn && fail(),
-    );
+    const failIfOn = (): unknown => isOn && fail();
+    const timeout = setTimeout(failIfOn, STALE_TIMEOUT_MS);
+    get<State>('state?hidden')
+      .then((state) => isOn && show(state), failIfOn)
+      .finally(() => clearTimeout(timeout));
   }, HIDDEN_POLL_MS);
   return () => {
     isOn = false;
@@ -68,6 +69,8 @@ export function useLive(initial: Update, onSessionEnd: () => void): Live {
       staleTimer = setTimeout(markStale, STALE_TIMEOUT_MS);
     };
     const open = (): void => {
+      // A host that has lost power neither answers nor refuses.
+      resetTimeout();
       events = new EventSource(address(`events?since=${version ?? ''}`));
       events.addEventListener('beat', () => {
         resetTimeout();

@@ -55,7 +55,7 @@ export const INCIDENTS = command({
   later: true,
   summary: 'List the interruptions of service, with their causes',
   help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. Resources, tags and patterns select the interruptions of those resources. The text shows eight resources for each incident, or with --all every one.',
-  examples: ['incidents --since friday', 'incidents website'],
+  examples: ['incidents --since friday', 'incidents website', 'incidents -n 5'],
   effect: 'inspects',
   grammar: withRange(wordsBeforeRange(orAnyName(RESOURCE)), OPTIONS),
   skill: 'administrator',
