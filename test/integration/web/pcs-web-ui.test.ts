@@ -106,6 +106,7 @@ t.test('the status requires a session', async (t) => {
   const send = async (handler: string, path: string, headers: object, body?: string): Promise<HttpResponse> => {
     const request = { method: body === undefined ? 'GET' : 'POST', headers };
     return (await handlers[handler]?.({
+      host: new FakeHost(),
       request,
       path,
       body: async () => body,
