@@ -119,6 +119,8 @@ t.test('operating', { skip: !CHROMIUM && 'chromium is not installed' }, async (t
   });
 
   await t.test('a move that fails has its own verdict, and leaves a later preview open', async (t) => {
+    const openGate = (): void => writeFileSync(join(directory, 'gate'), '');
+    t.teardown(openGate);
     writeFileSync(join(directory, 'Gated'), GATED_AGENT, { mode: 0o755 });
     await must(`mkdir -p $OCF_ROOT/resource.d/test; cp $T/Gated $OCF_ROOT/resource.d/test
       crm configure primitive ledger ocf:test:Gated params directory=$T op start timeout=120s meta target-role=Stopped
@@ -131,7 +133,7 @@ t.test('operating', { skip: !CHROMIUM && 'chromium is not installed' }, async (t
     await page.locator('.command-bar input').fill('resource disable wiki');
     await page.keyboard.press('Enter');
     await dialog.getByText('Stop wiki').waitFor();
-    writeFileSync(join(directory, 'gate'), '');
+    openGate();
     const notice = page.locator('.done', { hasText: 'but failed' });
     t.match(await notice.innerText(), /^move ledger to node2: .*start of ledger on node2: .*cannot open the data/s);
     t.match(await dialog.innerText(), /Stop\s+wiki/);

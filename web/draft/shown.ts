@@ -91,7 +91,11 @@ function conditionOf(real: ResourceView | undefined, members: readonly ResourceV
     active.flatMap(({ places }) => places),
     ({ node }) => node,
   );
-  return { state: active[0]?.state ?? 'stopped', places: [...nodes.values()].flatMap(([worst]) => worst ?? []) };
+  const worst = active[0]?.state ?? 'stopped';
+  return {
+    state: worst === 'down' && nodes.size > 0 ? 'degraded' : worst,
+    places: [...nodes.values()].flatMap(([first]) => first ?? []),
+  };
 }
 
 /** A row that becomes a member passes its trouble on to its container, which may be collapsed. */

@@ -61,7 +61,7 @@ t.test("the view has the draft's settings, and the cluster's states", async (t) 
   await add('node standby n1', 'property set maintenance-mode=false', 'constraint location d prefers n2');
   await add('constraint delete a-off-n2');
   const { live, view, rows } = await shown();
-  t.same(rows, ['a running n1 disabled', 'b running n1', 'power stopped', 'd off', 'c running n3']);
+  t.same(rows, ['a running n1 disabled', 'b running n1', 'power down', 'd stopped', 'c running n3']);
   t.same(view.services, [{ id: 'd', state: 'stopped', holds: [] }, ...live.services]);
   t.match(view.nodes[0], { id: 'n1', standby: true, state: 'online' });
   t.ok(view.summary[0]?.options.some(({ name }) => name === 'maintenance-mode'));
@@ -81,15 +81,9 @@ t.test("a form has the draft's values, and the cluster's for what the draft dele
 t.test('a new container has the state of its members, as that changes', async (t) => {
   const { add, shown, summary } = setUp(t);
   await add('resource group add g a b', 'resource clone c', 'resource meta b priority=5');
-  t.same((await shown()).rows, [
-    'power stopped',
-    'g running n1',
-    '>a running n1',
-    '>b running n1',
-    'c-clone running n3',
-  ]);
+  t.same((await shown()).rows, ['power down', 'g running n1', '>a running n1', '>b running n1', 'c-clone running n3']);
   const { view, rows } = await shown(['n1 a start old', 'n3 c start old']);
-  t.same(rows.slice(1, 4), ['g stopped n1', '>a running n1', '>b stopped']);
+  t.same(rows.slice(1, 4), ['g degraded n1', '>a running n1', '>b down']);
   t.same(view.services.map(({ id, state }) => `${id} ${state}`).sort(), ['c-clone running', 'g down', 'power down']);
   t.same((await summary()).changes.find(({ id }) => id === 'b')?.within, ['g']);
 });

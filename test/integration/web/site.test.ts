@@ -123,7 +123,7 @@ t.test('the login response and the document contain the initial state', async (t
   const { cookie, body } = await logIn();
   t.match(body, {
     user: 'hacluster',
-    update: { kind: 'view', view: { resources: [{ id: 'web', state: 'stopped' }] } },
+    update: { kind: 'view', view: { resources: [{ id: 'web', state: 'down' }] } },
   });
   t.match(await stateIn(cookie), { user: 'hacluster', update: { kind: 'view' } });
   t.ok(cibUsers.includes('hacluster'), 'the CIB is read as the user');
