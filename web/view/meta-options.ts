@@ -9,9 +9,14 @@ const INHERITED_NAMES = [
   ...['resource-stickiness', 'migration-threshold', 'failure-timeout', 'multiple-active'],
 ];
 
+const INHERITED = PRIMITIVE_META.options.filter(({ name }) => INHERITED_NAMES.includes(name));
+
+const OFFERED: Readonly<Record<ResourceView['kind'], readonly Option[]>> = {
+  primitive: PRIMITIVE_META.options,
+  group: INHERITED,
+  clone: [...CLONE_OPTIONS, ...INHERITED],
+  bundle: INHERITED,
+};
+
 /** The meta attributes that a form offers. */
-export function metaOptionsOf(kind: ResourceView['kind']): readonly Option[] {
-  if (kind === 'primitive') return PRIMITIVE_META.options;
-  const inherited = PRIMITIVE_META.options.filter(({ name }) => INHERITED_NAMES.includes(name));
-  return kind === 'clone' ? [...CLONE_OPTIONS, ...inherited] : inherited;
-}
+export const metaOptionsOf = (kind: ResourceView['kind']): readonly Option[] => OFFERED[kind];

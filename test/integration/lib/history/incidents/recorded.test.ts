@@ -247,3 +247,13 @@ t.test('the node that crashed need not be in the report', async (t) => {
   t.same(found.at(-1)?.cause, pacemaker.at(-1)?.cause);
   t.same(lengthsOf(found.slice(-1)), lengthsOf(pacemaker.slice(-1)));
 });
+
+t.test('the newest incidents are the end of the whole list', async (t) => {
+  for (const file of readdirSync(GOLDEN).filter((each) => each.endsWith('.tar.gz')))
+    await analysed(file.slice(0, -'.tar.gz'.length), async (evidence) => {
+      const analysis = new Analysis(evidence);
+      const newest = [await analysis.newest(1), await analysis.newest(2)];
+      const all = await analysis.incidents();
+      t.same(newest, [all.slice(-1), all.slice(-2)], file);
+    });
+});
