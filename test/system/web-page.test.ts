@@ -79,7 +79,10 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
       const parameters = [{ name: 'a' }, { name: 'lines' }, { name: 'inherited', required: true }];
       const agent = { name: 'x:y', parameters: parameters.map((each) => ({ short: '', values: [], ...each })) };
       await page.route(/page\/agent\?/, (route) => route.fulfill({ json: agent }));
-      const json = { agent: 'x:y', parameters: { a: '1', lines: 'x\ny' }, meta: {} };
+      const { version } = await page.evaluate<{ version: string }>(
+        `fetch('/page/properties').then((reply) => reply.json())`,
+      );
+      const json = { version, agent: 'x:y', parameters: { a: '1', lines: 'x\ny' }, meta: {} };
       await page.route(/page\/configured/, (route) => route.fulfill({ json }));
       await page.getByRole('link', { name: 'website', exact: true }).click();
       await page.getByRole('tab', { name: 'Settings' }).click();
@@ -92,7 +95,7 @@ t.test('the page of a cluster', { skip: !CHROMIUM && 'chromium is not installed'
       await Promise.all([page.waitForResponse(/page\/configured/), pcs('property set batch-limit=7')]);
       t.equal(await field.inputValue(), '2');
       await field.press('Enter');
-      t.equal(await page.locator('dialog .command').innerText(), 'pcs resource update website a=2');
+      t.equal(await page.locator('dialog .command').innerText(), 'crm configure set website.params.a 2');
       await page.getByRole('dialog').getByRole('button').first().click();
       await page.unrouteAll();
       await page.getByRole('link', { name: 'Status' }).click();

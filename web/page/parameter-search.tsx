@@ -13,14 +13,17 @@ interface Props {
   change(value: string): void;
 }
 
-/** It is inside a form, which Enter must not submit. */
+/** It is inside a form, which must neither count its text as an edit nor be submitted by Enter. */
 export const ParameterSearch = ({ noun, value, change }: Props) => (
   <div class="filter">
     <Search />
     <input
       type="search"
       value={value}
-      onInput={(event) => change(event.currentTarget.value)}
+      onInput={(event) => {
+        event.stopPropagation();
+        change(event.currentTarget.value);
+      }}
       onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
       placeholder={`Search the ${noun}`}
       aria-label={`Search the ${noun}`}

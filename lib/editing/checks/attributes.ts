@@ -10,14 +10,26 @@ import { isRefused, replacementOf } from './retired.js';
 
 const OPTIONS = new Set([
   ...CLUSTER_OPTIONS.options.flatMap(({ name, alias }) => [name, alias ?? name]),
-  ...['dc-version', 'cluster-infrastructure', 'last-lrm-refresh', 'cluster-name'],
+  'dc-version',
+  'cluster-infrastructure',
+  'last-lrm-refresh',
+  'cluster-name',
   // The record of `crm cluster migrate` or `upgrade`.
   'migration',
 ]);
 const RESOURCE_META = [
   ...PRIMITIVE_META.options.flatMap(({ name, alias }) => [name, alias ?? name]),
-  ...['description', 'interval-origin', 'provides', 'requires', 'restart-type', 'container-attribute-target'],
-  ...['remote-node', 'remote-port', 'remote-addr', 'remote-connect-timeout', 'remote-allow-migrate'],
+  'description',
+  'interval-origin',
+  'provides',
+  'requires',
+  'restart-type',
+  'container-attribute-target',
+  'remote-node',
+  'remote-port',
+  'remote-addr',
+  'remote-connect-timeout',
+  'remote-allow-migrate',
 ];
 export const CLONE_META = [
   ...CLONE_OPTIONS.flatMap(({ name, alias }) => (alias ? [name, alias] : name)),

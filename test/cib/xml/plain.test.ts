@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import t from 'tap';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -43,71 +44,86 @@ t.test('the fast parser accepts plain documents', async (t) => {
 
 t.test('other documents are left to the full parser', async (t) => {
   const texts = [
-    ...['', '  ', 'a', '<', '<a', '<a>', '<a/', '<a/>x', '<a/><b/>', '<a></b>', '<a></aa>', '</a>', '<1/>', '<a b/>'],
-    ...[
-      '<a b=c/>',
-      '<a b="1" b="2"/>',
-      '<a b="1"c="2"/>',
-      '<a b="<"/>',
-      '<a b="&#60;"/>',
-      '<a b="&x;"/>',
-      '<a b="&lt"/>',
-      '<a b="& lt;"/>',
-      '<a b="&"/>',
-      '<a b="\t"/>',
-      '<a b="é"/>',
-    ],
-    ...[
-      '<a>text</a>',
-      '<!-- c --><a/>',
-      '<a><!-- c --></a>',
-      '<?xml version="1.0"?><a/>',
-      '<!DOCTYPE a><a/>',
-      '<a:b/>',
-    ],
-    ...[
-      '<a><b x="1"/><b x="&#60;"/></a>',
-      '<a><b x="1"/><b x="1" x="1"/></a>',
-      '<a><b x="1"/><b x="<"/></a>',
-      '<a><b x="1"/><b x="é"/></a>',
-    ],
-    ...['<a><![CDATA[x]]></a>', '<a\r b="c"/>', '< a/>', '<a / >'],
+    '',
+    '  ',
+    'a',
+    '<',
+    '<a',
+    '<a>',
+    '<a/',
+    '<a/>x',
+    '<a/><b/>',
+    '<a></b>',
+    '<a></aa>',
+    '</a>',
+    '<1/>',
+    '<a b/>',
+
+    '<a b=c/>',
+    '<a b="1" b="2"/>',
+    '<a b="1"c="2"/>',
+    '<a b="<"/>',
+    '<a b="&#60;"/>',
+    '<a b="&x;"/>',
+    '<a b="&lt"/>',
+    '<a b="& lt;"/>',
+    '<a b="&"/>',
+    '<a b="\t"/>',
+    '<a b="é"/>',
+
+    '<a>text</a>',
+    '<!-- c --><a/>',
+    '<a><!-- c --></a>',
+    '<?xml version="1.0"?><a/>',
+    '<!DOCTYPE a><a/>',
+    '<a:b/>',
+
+    '<a><b x="1"/><b x="&#60;"/></a>',
+    '<a><b x="1"/><b x="1" x="1"/></a>',
+    '<a><b x="1"/><b x="<"/></a>',
+    '<a><b x="1"/><b x="é"/></a>',
+    '<a><![CDATA[x]]></a>',
+    '<a\r b="c"/>',
+    '< a/>',
+    '<a / >',
   ];
   for (const text of texts) t.equal(parsePlain(text, 256), undefined, text);
   t.equal(parsePlain('<a><b><c/></b></a>', 2), undefined, 'too deep');
   t.ok(parsePlain('<a><b><c/></b></a>', 3));
 });
 
-t.test('the fast and the full parser agree', async (t) => {
+t.test('the fast and the full parser agree', async () => {
   const token = fc.constantFrom(
-    ...[
-      '<a',
-      '<b1',
-      '</a>',
-      '</b1>',
-      '>',
-      '/>',
-      ' ',
-      '\n',
-      ' x="1"',
-      " y='2'",
-      '="',
-      '"',
-      '&amp;',
-      ' z="&lt;1&amp;"',
-      ' z="&no;"',
-      '<',
-      '/',
-      'é',
-      '\r',
-    ],
-    ...[' x=', '<!--', '-->', ']]>', '\u0000'],
+    '<a',
+    '<b1',
+    '</a>',
+    '</b1>',
+    '>',
+    '/>',
+    ' ',
+    '\n',
+    ' x="1"',
+    " y='2'",
+    '="',
+    '"',
+    '&amp;',
+    ' z="&lt;1&amp;"',
+    ' z="&no;"',
+    '<',
+    '/',
+    'é',
+    '\r',
+    ' x=',
+    '<!--',
+    '-->',
+    ']]>',
+    '\u0000',
   );
   const text = fc.array(token, { maxLength: 14 }).map((tokens) => tokens.join(''));
   fc.assert(
     fc.property(text, (input) => {
       const tree = parsePlain(input, 256);
-      if (tree) t.same(shape(tree), shapeByAny(input), input);
+      if (tree) assert.deepEqual(shape(tree), shapeByAny(input));
     }),
     { numRuns: scaled(5000) },
   );
