@@ -1,5 +1,6 @@
-import { PRIMITIVE_META } from '../../cib/options/primitive.js';
 import type { Configured } from '../queries/configured.js';
+import { metaOptionsOf } from '../view/meta-options.js';
+import type { ResourceView } from '../view/view.js';
 import { Operations } from './operations.js';
 import { PairForm } from './pair-form.js';
 import { fieldsOf, useAgent } from './parameters.js';
@@ -9,12 +10,13 @@ import { ValueForm } from './value-form.js';
 
 interface Props {
   readonly resource: string;
+  readonly kind: ResourceView['kind'];
   /** The settings are reloaded when this changes. */
   readonly revision: string | undefined;
 }
 
 /** The forms for a resource's parameters, operations and meta attributes. An open draft gives their values. */
-export function Settings({ resource, revision }: Props) {
+export function Settings({ resource, kind, revision }: Props) {
   const may = useMay();
   const found = useQuery<Configured>(`configured?id=${encodeURIComponent(resource)}`, [revision]);
   if (typeof found !== 'object') return null;
@@ -27,7 +29,7 @@ export function Settings({ resource, revision }: Props) {
       <section aria-label={title}>
         <h3>{title}</h3>
         <PairForm
-          known={PRIMITIVE_META.options}
+          known={metaOptionsOf(kind)}
           values={found.meta}
           isReadOnly={!may('meta', resource)}
           object={resource}
