@@ -243,8 +243,7 @@ t.test('no line is packed', async (t) => {
 });
 
 t.test('no list is spread into another only to keep it on one line', async (t) => {
-  const checked = all.filter(({ path }) => path !== 'web/reply.ts');
-  t.same(matching(checked, /^ *\.\.\.\[.*\],$/m), []);
+  t.same(matching(all, /^ *\.\.\.\[.*\],$/m), []);
 });
 
 t.test("a type of the glossary is exported once, besides the library's released names", async (t) => {
