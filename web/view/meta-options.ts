@@ -5,8 +5,15 @@ import type { ResourceView } from './view.js';
 
 /** Those of a primitive that also make sense for all members of a group, clone or bundle. */
 const INHERITED_NAMES = [
-  ...['priority', 'critical', 'target-role', 'is-managed', 'maintenance'],
-  ...['resource-stickiness', 'migration-threshold', 'failure-timeout', 'multiple-active'],
+  'priority',
+  'critical',
+  'target-role',
+  'is-managed',
+  'maintenance',
+  'resource-stickiness',
+  'migration-threshold',
+  'failure-timeout',
+  'multiple-active',
 ];
 
 const INHERITED = PRIMITIVE_META.options.filter(({ name }) => INHERITED_NAMES.includes(name));
