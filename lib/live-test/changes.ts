@@ -4,6 +4,7 @@
  */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { hasJoined } from '../../cib/cluster/placement/instances.js';
 import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
 import { revertChange } from '../../cib/merge/revert.js';
 import { CibError } from '../../cib/result/error.js';
@@ -16,7 +17,6 @@ import { Transaction } from '../editing/transaction.js';
 import { readCurrent } from '../editing/workspace.js';
 import { isUnreachable } from '../hosts/fanout.js';
 import { tryParseJson } from '../os/json.js';
-import { isUp } from '../patching/nodes.js';
 import { fits } from '../shape/check.js';
 import { listOf, maybe, object, text, type ValueOf } from '../shape/shape.js';
 import type { LiveContext } from './context.js';
@@ -129,7 +129,7 @@ export class OwnChanges {
       const cluster = await readCluster(this.live.setup);
       await fence(this.live, cluster, node, 'test', 'on').catch((error) => {
         // A broken device may not have switched it off either.
-        if (cluster.nodes.some((each) => each.name === node && !isUp(each))) throw error;
+        if (cluster.nodes.some((each) => each.name === node && !hasJoined(each))) throw error;
       });
       await this.save({ off: this.off.filter((each) => each !== node) });
     }

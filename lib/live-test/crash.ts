@@ -5,12 +5,12 @@ import { recordedId } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { findNode } from '../../cib/cluster/nodes.js';
-import { historyIdOn, type Instance } from '../../cib/cluster/placement/instances.js';
+import { hasJoined, historyIdOn, type Instance } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { agentCall } from '../agents/call.js';
 import type { Operation } from '../history/incidents/evidence.js';
 import { runOrThrow, runToolOrThrow, type Setup } from '../hosts/setup.js';
-import { addressOf, isUp } from '../patching/nodes.js';
+import { addressOf } from '../patching/nodes.js';
 import { monitorOf } from '../prediction/engine/events.js';
 import { number, object, text, type ValueOf, where } from '../shape/shape.js';
 import { currentState } from '../waiting/waiting.js';
@@ -40,7 +40,7 @@ export const crashOf = ({ primitive, place }: Instance): Crash => ({
 function failCountOf(cluster: Cluster, { resource, node }: Crash): number | undefined {
   const primitive = primitivesOf(cluster).find((each) => recordedId(each) === resource);
   const place = findNode(cluster, node);
-  return primitive && place && isUp(place) ? failures(primitive, place).failCount : undefined;
+  return primitive && place && hasJoined(place) ? failures(primitive, place).failCount : undefined;
 }
 
 const historyOf = ({ history }: Cluster, { primitive, place }: Instance): string | undefined => {

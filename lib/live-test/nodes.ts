@@ -1,9 +1,11 @@
 /** Fences a real node, and follows its return. */
+
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { findNode } from '../../cib/cluster/nodes.js';
+import { hasJoined } from '../../cib/cluster/placement/instances.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { FencingAction, FencingActionName } from '../clients/fencer/fencer.js';
 import { withClient } from '../clients/with-client.js';
@@ -12,7 +14,7 @@ import { runToolOrThrow } from '../hosts/setup.js';
 import { ownName } from '../os/accounts.js';
 import { isStopped } from '../os/processes/services.js';
 import { startStack } from '../patching/host.js';
-import { addressOf, isUp } from '../patching/nodes.js';
+import { addressOf } from '../patching/nodes.js';
 import type { LiveContext } from './context.js';
 import { type Absence, advanceReturn, type HostView, type ReturnState } from './return.js';
 import { nowOf, waitFor } from './wait.js';
@@ -95,7 +97,11 @@ export async function awaitReturn(
   await waitFor({ ...live, timeoutMs: 2 * timeoutMs }, async (cluster) => {
     const host = await viewHost(live, node).catch(ignoreCibError);
     setup.interruption.check();
-    const next = advanceReturn(state, { now: nowOf(live), host, isUp: isUp(findNode(cluster, name) ?? node) });
+    const next = advanceReturn(state, {
+      now: nowOf(live),
+      host,
+      isUp: hasJoined(findNode(cluster, name) ?? node),
+    });
     const { effect } = next;
     state = next.state;
     if (effect.kind === 'start') await startStack(setup, node);
@@ -119,7 +125,7 @@ export function awaitLoss(live: LiveContext, before: Cluster, name: string): Pro
   };
   return waitFor(live, (cluster) => {
     const node = findNode(cluster, name);
-    const isStale = node && isUp(node) && membership(cluster) === membership(before);
+    const isStale = node && hasJoined(node) && membership(cluster) === membership(before);
     return isStale ? `the cluster has not noticed the loss of ${name}` : undefined;
   });
 }

@@ -1,12 +1,14 @@
 /** The checks that can refuse a live test before it changes anything. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { hasJoined } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { healthReport } from '../health/report.js';
 import { hostsOf } from '../health/survey.js';
 import { timedBaseline } from '../health/timed-baseline.js';
 import { onEach } from '../hosts/fanout.js';
 import type { Setup } from '../hosts/setup.js';
-import { addressOf, isUp, onlineMembers } from '../patching/nodes.js';
+import { addressOf, onlineMembers } from '../patching/nodes.js';
 import { checkReadyNames, replicatedServices } from '../patching/replicas/readiness.js';
 import { runScenarios } from '../scenarios/run.js';
 import type { Scenario, TestFile } from '../scenarios/scenario.js';
@@ -58,7 +60,7 @@ export async function checkCluster(
 /** The lock and the health check have covered the cluster nodes. */
 export async function unreachableNodes({ runner }: Setup, cluster: Cluster): Promise<string[]> {
   const addresses = new Map(
-    hostsOf(cluster).flatMap((node) => (node.remote && isUp(node) ? [[node.name, addressOf(node)]] : [])),
+    hostsOf(cluster).flatMap((node) => (node.remote && hasJoined(node) ? [[node.name, addressOf(node)]] : [])),
   );
   const results = await onEach([...addresses.keys()], (node) => runner.run(addresses.get(node), ['true']));
   return results.flatMap(({ ok, node }) => (ok ? [] : node));

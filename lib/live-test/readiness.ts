@@ -1,13 +1,14 @@
 /** Decides whether the real cluster is fit for a deliberate failure. */
+
 import { failures } from '../../cib/cluster/failcounts.js';
 import { recordedId } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
-import { instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { hasJoined, instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import type { HealthCode, HealthFinding } from '../health/codes.js';
 import type { Setup } from '../hosts/setup.js';
-import { attributeOf, isUp } from '../patching/nodes.js';
+import { attributeOf } from '../patching/nodes.js';
 import { probeReplicas } from '../patching/replicas/probe.js';
 import { type ReadyCommands, replicatedServices, unready } from '../patching/replicas/readiness.js';
 import { servicesOf } from '../patching/services.js';
@@ -37,7 +38,7 @@ export const recoveryObstacles = ({ nodes, options, quorate }: Cluster, away: Re
   ...(options.maintenanceMode ? ['the cluster is in maintenance mode'] : []),
   ...nodes.flatMap((node) => {
     const { name, kind, maintenance } = node;
-    if (kind === 'cluster' && !isUp(node) && !away.has(name)) return `${name} is not online`;
+    if (kind === 'cluster' && !hasJoined(node) && !away.has(name)) return `${name} is not online`;
     return maintenance && kind !== 'guest' && !options.maintenanceMode ? `${name} is in maintenance mode` : [];
   }),
 ];

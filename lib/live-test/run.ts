@@ -1,6 +1,7 @@
 /** `crm test --live`: takes the cluster lock, and has a run checked, confirmed, executed and reverted. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { hasJoined } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { withClient } from '../clients/with-client.js';
 import { revisionIn } from '../editing/journal.js';
@@ -9,7 +10,7 @@ import type { ClusterLock } from '../hosts/lock.js';
 import type { Setup } from '../hosts/setup.js';
 import { ownName } from '../os/accounts.js';
 import { sudoerOf } from '../os/sudo.js';
-import { isUp, onlineMembers } from '../patching/nodes.js';
+import { onlineMembers } from '../patching/nodes.js';
 import { readinessPlan, replicatedServices } from '../patching/replicas/readiness.js';
 import type { ScenarioEvent, TestFile } from '../scenarios/scenario.js';
 import { OwnChanges } from './changes.js';
@@ -106,7 +107,7 @@ async function takeBackLeftovers(
       ...left.texts.map((text) => `  ${text}`),
     ]);
     await request.confirm(name, 'take them back');
-    const off = left.off.filter((each) => cluster.nodes.some((known) => known.name === each && !isUp(known)));
+    const off = left.off.filter((each) => cluster.nodes.some((known) => known.name === each && !hasJoined(known)));
     await left.takeBack();
     live.setup.note('The changes were taken back');
     for (const each of off) await awaitReturn(live, cluster, each, false);

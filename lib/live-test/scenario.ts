@@ -1,10 +1,10 @@
 /** Runs one scenario on the real cluster, and restores the cluster afterwards. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { hasJoined } from '../../cib/cluster/placement/instances.js';
 import { outagesIn } from '../../cib/cluster/placement/services.js';
 import { CibError } from '../../cib/result/error.js';
 import { timeText } from '../history/incidents/incident.js';
-import { isUp } from '../patching/nodes.js';
 import type { ReadyCommands } from '../patching/replicas/readiness.js';
 import { baselineOf, missingInstances, outages, servicesOf } from '../patching/services.js';
 import { effectsOf } from '../prediction/engine/effects.js';
@@ -109,7 +109,7 @@ class ScenarioRun {
     if (performer.unfenced) throw new StepFailure(`${performer.unfenced} was cut off, but not fenced`);
     const { placement } = (plan.forecasts.at(-1) as Forecast).prediction;
     const expectsOutage = outagesIn(effectsOf({ ...forecast.prediction, before: placement })).length > 0;
-    for (const node of observer.cluster.nodes.filter((each) => performer.away.has(each.name) && isUp(each)))
+    for (const node of observer.cluster.nodes.filter((each) => performer.away.has(each.name) && hasJoined(each)))
       this.warnings.push(`${node.name} had already rejoined when '${step.text}' was judged`);
     const down = outages(predicted, servicesOf(observer.cluster));
     if (down.length > 0) this.fail(step, new StepFailure(`${down.join(', ')}: down, which was not predicted`, down[0]));

@@ -6,10 +6,11 @@
 import assert from 'node:assert/strict';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import { hasJoined } from '../../cib/cluster/placement/instances.js';
 import { settingsOf } from '../../cib/view/view.js';
 import { isYes } from '../command/boolean.js';
 import { isSettled } from '../waiting/waiting.js';
-import { absentMembers, attributeOf, isUp, obstacle } from './nodes.js';
+import { absentMembers, attributeOf, obstacle } from './nodes.js';
 import { simulateTurn } from './plan.js';
 import type { FormerState } from './record.js';
 import { bansOn, missingBans } from './replicas/bans.js';
@@ -200,7 +201,7 @@ const standbyOf = ({ cluster, node }: View, lifetime: 'forever' | 'reboot'): str
 function check(view: View): Decision {
   const { cluster, node, essential } = view;
   if (!essential) return wait('Corosync to report the votes');
-  const refusal = isUp(node) ? obstacle(cluster, node, essential) : 'it is offline';
+  const refusal = hasJoined(node) ? obstacle(cluster, node, essential) : 'it is offline';
   if (!refusal && !isSettled(cluster)) return wait('the cluster to become idle');
   const failure = refusal ?? simulateTurn(cluster, node.name).turn.obstacle;
   if (failure) return { kind: 'fail', failure };
@@ -278,7 +279,7 @@ function returnToService(view: View, former: FormerState, { isAborted, failure }
   const { cluster, node, host } = view;
   if (host.stack !== 'running') return act('start');
   if (node.remote && isDisabled(node.remote)) return act('reconnect');
-  if (!isUp(node)) return wait('the node to join the cluster');
+  if (!hasJoined(node)) return wait('the node to join the cluster');
   const lacksTransient = former.transientStandby !== null && standbyOf(view, 'reboot') !== former.transientStandby;
   if (lacksTransient || standbyOf(view, 'forever') !== former.standby)
     return act(missingBans(cluster, node.name, view.readiness.commands).length > 0 ? 'ban' : 'restore');

@@ -4,6 +4,7 @@ import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { isRemoteNode } from '../../cib/cluster/model/relations.js';
+import { hasJoined } from '../../cib/cluster/placement/instances.js';
 import { settingsOf } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { nodesOf } from '../editing/edits.js';
@@ -11,12 +12,8 @@ import { membersOf } from '../protection/protection.js';
 import type { Votes } from './cluster.js';
 import { isDisabled } from './services.js';
 
-/** The scheduler counts a remote node as online even before its connection has started. */
-export const isUp = ({ online, unclean, pending, remote }: Node): boolean =>
-  online && !unclean && !pending && remote?.activeNodes.length !== 0;
-
 export const onlineMembers = (cluster: Cluster): string[] =>
-  membersOf(cluster).flatMap((node) => (isUp(node) ? node.name : []));
+  membersOf(cluster).flatMap((node) => (hasJoined(node) ? node.name : []));
 
 /** The host to log in to. */
 export const addressOf = ({ name, remote }: Node): string =>
@@ -32,7 +29,7 @@ export function exemption(node: Node, isLab: boolean): string | undefined {
 
 /** Names the cluster nodes, other than this one, that are not online. */
 export function absentMembers(cluster: Cluster, node: Node): string | undefined {
-  const names = membersOf(cluster).flatMap((member) => (member === node || isUp(member) ? [] : member.name));
+  const names = membersOf(cluster).flatMap((member) => (member === node || hasJoined(member) ? [] : member.name));
   return names.length > 0 ? `all nodes must be online, and these are not: ${names.join(', ')}` : undefined;
 }
 

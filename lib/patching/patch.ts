@@ -1,7 +1,9 @@
 /** `crm cluster patch`: checks, plans and confirms a run, then gives each node its turn. */
+
 import { hostname } from 'node:os';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
+import { hasJoined } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { runOperation, type Step } from '../hosts/driver.js';
 import { everywhere, onEach } from '../hosts/fanout.js';
@@ -12,7 +14,7 @@ import { crmOnPeers } from '../os/processes/subdaemon.js';
 import { ClusterAccess } from './cluster.js';
 import { checkHost, runsInLab } from './host.js';
 import { JOB_DIRECTORY } from './jobs.js';
-import { addressOf, exemption, isUp, obstacle, onlineMembers } from './nodes.js';
+import { addressOf, exemption, obstacle, onlineMembers } from './nodes.js';
 import { planOrder, planText } from './plan.js';
 import { digestOf, newRecord, type Patch, type PatchRecord, readRecord, resumed } from './record.js';
 import { checkReplicas } from './replicas/probe.js';
@@ -84,7 +86,7 @@ async function checkHosts(setup: Setup, cluster: Cluster, isReboot: boolean): Pr
  */
 async function checkSuccessors(setup: Setup, cluster: Cluster, ownNode: string): Promise<void> {
   const addresses = targetsOf(setup, cluster)
-    .filter((node) => isUp(node) || node.name === ownNode)
+    .filter((node) => hasJoined(node) || node.name === ownNode)
     .map(addressOf);
   const successors = onlineMembers(cluster).filter((node) => node !== ownNode);
   await everywhere(successors, async (node) => {
@@ -135,7 +137,7 @@ async function prepare(
   }
   const { essential } = await access.votes(cluster);
   for (const node of targets.filter(({ name }) => record.pending.includes(name)))
-    refuse(node.name, isUp(node) ? obstacle(cluster, node, essential) : 'it is offline');
+    refuse(node.name, hasJoined(node) ? obstacle(cluster, node, essential) : 'it is offline');
   const turns = planOrder(cluster, record.pending, ownNode);
   for (const turn of turns) refuse(turn.node, turn.obstacle);
   for (const line of [steps, ...planText(turns)]) note(line);

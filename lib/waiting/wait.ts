@@ -1,6 +1,8 @@
 /** How every command waits for the cluster: with a deadline, and with progress. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { hasJoined } from '../../cib/cluster/placement/instances.js';
 import { CibError, ignoreCode } from '../../cib/result/error.js';
 import { parseInterval } from '../../cib/time/interval.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
@@ -103,6 +105,13 @@ export async function waitUntil(
     changes?.end();
     progress?.('');
   }
+}
+
+export async function waitForJoin(client: CibClient, waiter: Waiter, nodes: readonly string[]): Promise<void> {
+  await waitUntil(client, waiter, async (read) => {
+    const cluster = await read();
+    return nodes.every((name) => hasJoined(findNode(cluster, name)));
+  });
 }
 
 export interface IdleOptions {

@@ -10,4 +10,13 @@ export {
 export { type Phase, phaseTimeout } from './phase-timeout.js';
 export { lookup, type Match } from './resource-lookup.js';
 export { activeResources, currentState, stateIn, unmanagedPart } from './state.js';
-export { DEFAULT_TIMEOUT_MS, NoDc, Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from './wait.js';
+export {
+  DEFAULT_TIMEOUT_MS,
+  NoDc,
+  Stopwatch,
+  type Waiter,
+  WaitTimeout,
+  waitForIdle,
+  waitForJoin,
+  waitUntil,
+} from './wait.js';

@@ -35,6 +35,10 @@ export const isPendingRoleChange = (entry: Element): boolean =>
 
 export const isReachable = (node: Node | undefined): node is Node => node?.online === true && !node.unclean;
 
+/** The scheduler also counts a node as online while it joins, and a remote node before its connection has started. */
+export const hasJoined = (node: Node | undefined): boolean =>
+  isReachable(node) && !node.pending && node.remote?.activeNodes.length !== 0;
+
 /** For a bundle's guest node, the host of its container; otherwise the node itself. */
 export function hostOf(node: Node, when: 'current' | 'assigned'): Node {
   const container = node.remote?.container;

@@ -8,9 +8,11 @@ import { withStatus } from '../../../lib/editing/impact.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { ResultLog } from '../../../lib/outcome/result-log.js';
 import { ClusterAccess } from '../../../lib/patching/cluster.js';
+import { waitForJoin } from '../../../lib/waiting/waiting.js';
 import { openLog } from '../../change/log.js';
 import type { Session } from '../../session.js';
-import { commandOnHosts, localNode, waitForJoin } from './stop-plan.js';
+import { waiterOf } from '../../wait.js';
+import { commandOnHosts, localNode } from './stop-plan.js';
 
 /** @param start returns whether the services have started on all hosts */
 export async function followingStart(
@@ -27,7 +29,7 @@ export async function followingStart(
   if (before && isReachable(findNode(before, localNode(session)))) await openLog(session);
   if (!(await start())) return;
   const client = change.log?.client ?? access.client();
-  await waitForJoin(session, client, nodes);
+  await waitForJoin(client, await waiterOf(session), nodes);
   change.log ??= await ResultLog.open(client, before?.cib ?? withStatus(await queryCib(client), new Element('status')));
   change.hasCommitted = true;
   change.written = { ...change.written, joining: nodes };

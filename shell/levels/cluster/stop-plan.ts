@@ -2,7 +2,6 @@
 
 import { isReachable } from '../../../cib/cluster/placement/instances.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
-import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { ownNameIn } from '../../../lib/clients/node/own-name.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import type { NodeCommand, NodePlan } from '../../../lib/editing/impact.js';
@@ -11,7 +10,7 @@ import type { Setup } from '../../../lib/hosts/setup.js';
 import { ResultLog } from '../../../lib/outcome/result-log.js';
 import { ClusterAccess } from '../../../lib/patching/cluster.js';
 import { membersOf } from '../../../lib/protection/protection.js';
-import { waitUntil } from '../../../lib/waiting/waiting.js';
+import { waitForJoin } from '../../../lib/waiting/waiting.js';
 import { followingNodes, nodePlan, showNodePlan } from '../../change/nodes.js';
 import { reportingOf } from '../../change/options.js';
 import { questionAbout } from '../../change/question.js';
@@ -80,12 +79,5 @@ export async function followingStop(
   if (isLocal) change.log = await ResultLog.open(new ClusterAccess(setup).client(), plan.present.cib);
   const hasWorked = await followingNodes(session, plan, act);
   if (!hasWorked || kind !== 'restart' || !change.log) return;
-  await waitForJoin(session, change.log.client, plan.nodes);
-}
-
-export async function waitForJoin(session: Session, client: CibClient, nodes: readonly string[]): Promise<void> {
-  await waitUntil(client, await waiterOf(session), async (read) => {
-    const members = membersOf(await read());
-    return nodes.every((name) => isReachable(members.find((node) => node.name === name)));
-  });
+  await waitForJoin(change.log.client, await waiterOf(session), plan.nodes);
 }

@@ -4,7 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import type { ControllerClient } from '../../../lib/clients/controller/controller.js';
-import { waitForIdle } from '../../../lib/waiting/wait.js';
+import { waitForIdle, waitForJoin } from '../../../lib/waiting/wait.js';
 
 interface World {
   /** The DC's state after so many seconds; undefined if it does not answer. */
@@ -71,4 +71,26 @@ for (const isPacemaker of [false, true]) {
 
 t.test('progress names an action, and is erased', async (t) => {
   t.same((await wait({ state: busyFor(3) })).progress, ['Waiting (2 s): start a on n1 and 1 more', '']);
+});
+
+t.test('a node has joined only once it can run resources', async (t) => {
+  const stages = [
+    'in_ccm="false" crmd="offline" join="down" expected="down"',
+    'in_ccm="true" crmd="offline" join="down" expected="down"',
+    'in_ccm="true" crmd="online" join="pending" expected="down"',
+    'in_ccm="true" crmd="online" join="member" expected="member"',
+  ];
+  let stage = 0;
+  const cib = () => `<cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
+<configuration><crm_config/><nodes><node id="1" uname="n1"/></nodes><resources/><constraints/></configuration>
+<status><node_state id="1" uname="n1" ${stages[stage]}/></status></cib>`;
+  const client = {
+    backend: 'live',
+    call: async () => ({ output: parseXml(cib()) }),
+    subscribe: async () => () => {},
+    installedScheduler: async () => ({}),
+  } as unknown as CibClient;
+  const waiter = { now: () => new Date(1e12), sleep: async () => void stage++, controller: () => Promise.reject() };
+  await waitForJoin(client, waiter, ['n1']);
+  t.equal(stage, stages.length - 1);
 });
