@@ -64,6 +64,8 @@ function handleHistory(resource: Resource, node: Node, entry: Element): void {
   const isActive = resource.activeNodes.includes(node);
   if (agentChanged(resource, node, entry, isActive)) cleanUp(resource, node);
   if (!isActive) return;
+  // Until a migration has ended, only its source's history shows the parameters with which the resource runs.
+  if (node === resource.migrationTarget && resource.cluster.safeguards) return;
   const operations = byAge(entry.elements('lrm_rsc_op'), resource.cluster);
   const { start, stop } = activeSpan(operations);
   if (start < stop) return;

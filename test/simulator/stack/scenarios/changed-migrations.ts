@@ -1,8 +1,8 @@
 /** A parameter changes together with a live migration, or during one of its steps. */
 
 import assert from 'node:assert/strict';
-import { move, parameter } from '../operator.js';
-import { place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
+import { metaAttributes, move, parameter, refresh } from '../operator.js';
+import { apply, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
 
 /** For each parameter of the simulated agent, the action that applies its change. */
 const APPLIED_BY = { state: 'start', comment: 'reload-agent' } as const;
@@ -31,11 +31,39 @@ const changed = (name: keyof typeof APPLIED_BY, step: (typeof STEPS)[number]): S
   },
 });
 
+/** The target's only entry is then a probe with the former parameters. */
+const changedEarlier = (name: keyof typeof APPLIED_BY, step: (typeof STEPS)[number] & string): Scenario => ({
+  features: { hasVm: true },
+  async play(run) {
+    const { site } = run;
+    const [, target, source] = rolesOf(site);
+    await place(run, 'vm', source);
+    refresh(site, 'vm', target);
+    await run.pass(10_000);
+    await apply(run, parameter('vm', 1, name));
+    await run.pass(10_000);
+    const performed: string[] = [];
+    site.reality.onEnd((_, { resource, action }) => {
+      if (resource === 'vm' && action !== 'monitor') performed.push(action);
+    });
+    slowDown(site, 'vm', step);
+    void site.change(site.dc, move('vm', target));
+    await untilPerforming(run, (step === 'migrate_from' ? target : source).name, 'vm', step);
+    void site.change(site.dc, metaAttributes('vm', { comment: 'aborts the transition' }));
+    await run.pass(40_000);
+    assert.deepEqual(performed, ['migrate_to', 'migrate_from', 'stop']);
+  },
+});
+
 export const CHANGED_MIGRATIONS: Readonly<Record<string, Scenario>> = Object.fromEntries(
-  (['state', 'comment'] as const).flatMap((name) =>
-    STEPS.map((step) => [
+  (['state', 'comment'] as const).flatMap((name) => [
+    ...STEPS.map((step) => [
       `a ${APPLIED_BY[name]} applies a parameter that changes ${step ? `during a migration's ${step}` : 'with a migration'}`,
       changed(name, step),
     ]),
-  ),
+    ...(['migrate_to', 'migrate_from'] as const).map((step) => [
+      `a parameter that a ${APPLIED_BY[name]} has applied does not disturb a migration that is interrupted in its ${step}`,
+      changedEarlier(name, step),
+    ]),
+  ]),
 );
