@@ -86,8 +86,9 @@ export class Delegate {
       hasAnswered = true;
       const devices = capable.flatMap((device) => this.local.describe(device, action, target) ?? []);
       // Without levels, the undecided devices are fallbacks of the order, so the owner must allow time for them.
+      // The order's search needs one timeout more, because its queries wait for those that are still running.
       const last = undecided.length > 0 && !this.host.levels(target) ? devices.pop() : undefined;
-      if (last) devices.push(withMoreTime(last, operation, undecided.length * timeout));
+      if (last) devices.push(withMoreTime(last, operation, (undecided.length + 1) * timeout));
       this.host.send({ kind: 'capable', id, devices });
     });
   }

@@ -141,6 +141,7 @@ for (const [check, action] of [
     t.same(await used({ devices: { slow: slow(2), good: GOOD } }), alone, 'in its turn');
     t.same(await used({ devices: { slow: slow(30), good: GOOD }, levels: ['slow', 'good'] }), alone, 'at its level');
     for (const broken of [BROKEN, { ...BROKEN, pcmk_reboot_timeout: '5' }])
-      t.same(await used({ devices: { broken, slow: slow(30) } }), ['broken reboot', ...alone], 'after a failure');
+      for (const each of [slow(30), slow(59)])
+        t.same(await used({ devices: { broken, slow: each } }), ['broken reboot', ...alone], 'after a failure');
   });
 }
