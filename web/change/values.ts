@@ -13,12 +13,15 @@ import { editorSession } from './session.js';
 /** A form shows a value such as a URL with a mask in the place of its password. */
 function unmasked(workspace: Workspace, { object, scope, name }: ValueEdit, value: string): string {
   const parts = secretParts(name, value).map(({ text }) => text);
-  if (parts.some((text) => text.includes('***') && !MASK.test(text)))
+  const masks = parts.filter((text) => MASK.test(text));
+  // A mask that no longer stands for a password would be stored in its place.
+  const isStray = value.split(MASK).length - 1 > masks.length;
+  if (isStray || parts.some((text) => text.includes('***') && !MASK.test(text)))
     throw new CibError(
       'EINVAL',
       `${name}: the mask ${HIDDEN} was edited; leave it as it is, or type the whole password`,
     );
-  if (!parts.some((text) => MASK.test(text))) return value;
+  if (masks.length === 0) return value;
   const pair = new Element('nvpair', { name, value });
   const kind = scope === 'meta' ? 'meta_attributes' : 'instance_attributes';
   const resource = new Element('primitive', { id: object }, [new Element(kind, {}, [pair])]);

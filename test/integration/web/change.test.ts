@@ -254,6 +254,7 @@ t.test("a form's value keeps a masked part, and no answer has a new password", a
   await apply(client, form('options', 'password=******,vers=3'), true);
   t.match(await client.queryText({ operation: 'query' }), 'password=s3cr,vers=3');
   t.match((await plan(client, form('options', 'password=*****7'), planner)).problem, /mask .* was edited/);
+  t.match((await plan(client, form('options', 'password******,vers=3'), planner)).problem, /mask .* was edited/);
   t.notMatch(JSON.stringify(await plan(client, form('passwd', 'MadeUp1'), planner)), 'MadeUp1');
 });
 
