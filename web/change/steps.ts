@@ -4,9 +4,10 @@
  */
 import { randomUUID } from 'node:crypto';
 import { isSameConfiguration } from '../../cib/merge/configuration.js';
-import type { Conflict, Side } from '../../cib/merge/conflict.js';
+import type { Conflict, ConflictValue, Side } from '../../cib/merge/conflict.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
-import type { Element } from '../../cib/xml/element.js';
+import { Element } from '../../cib/xml/element.js';
+import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import { type Edits, MergeConflict, mergeConfigurations, theirsFor } from '../../lib/editing/workspace.js';
@@ -81,7 +82,14 @@ export async function stepsFrom(start: DraftVersion, versions: readonly Named[])
   return steps;
 }
 
-const placeOf = ({ path, attribute }: Conflict): string => `${path} ${attribute}`;
+const textOf = (side: ConflictValue): unknown => (side instanceof Element ? serialize(side) : side);
+
+/** Not by its path, which is that of my element: the merged draft may have it elsewhere, or under another id. */
+const placeOf = ({ owners, element, attribute, base, theirs }: Conflict): string =>
+  JSON.stringify([
+    [owners.base?.id, owners.theirs?.id, element.name, element.get('name'), attribute],
+    [base, theirs].map(textOf),
+  ]);
 
 /** Moves the recorded steps to the draft's base. Where they conflict with it, they take the side that the draft has. */
 async function rebased(client: CibClient, record: StepRecord, draft: Edits): Promise<Named[]> {

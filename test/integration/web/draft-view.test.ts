@@ -156,6 +156,19 @@ t.test('a drop brings back neither side of a resolved conflict', async (t) => {
   t.same((await form('a')).meta, { priority: '3' });
 });
 
+t.test('a change in conflict stays a step of its own, wherever a colleague moves its object', async (t) => {
+  const { shell, add, drop, summary, resolve, form, steps } = setUp(t);
+  await add('resource meta a priority=2');
+  await add('resource meta b priority=2');
+  await add('resource disable c');
+  await shell.run('configure group g a b', 'resource meta a set priority 3', 'resource meta b set priority 3');
+  t.same(await steps(), ['a', 'b', 'c']);
+  await drop(0);
+  await resolve({ [(await summary()).conflicts?.[0]?.key ?? '']: 'mine' });
+  t.same(await steps(), ['b', 'c']);
+  t.same([(await form('a')).meta, (await form('b')).meta], [{ priority: '3' }, { priority: '2' }]);
+});
+
 t.test('conflicts leave the draft visible, and each is resolved on its own', async (t) => {
   const { shell, add, summary, resolve, ids } = setUp(t);
   await add('resource meta a priority=2', 'resource meta b priority=2', 'resource disable c');
