@@ -90,18 +90,19 @@ export class ShadowStore {
         this.writeLikeCopy(this.stagedCopy, copy);
         this.writeLikeCopy(this.stagedBase, formatBase(base));
         this.rename(this.stagedCopy, this.file);
-        if (!expected) rmSync(editMarker(this.file), { force: true });
+        if (!expected) for (const file of [editMarker(this.file), this.stepsFile]) rmSync(file, { force: true });
       } finally {
         this.recover();
       }
     });
   }
 
-  /** Replace the base alone, unless the copy was reset, rebased or deleted since `expected` was read. */
+  /** Replace the base alone after a commit, unless the copy was reset, rebased or deleted since `expected` was read. */
   writeBase(base: Base, expected: Shadow): Promise<void> {
     return this.locked(async (baseText) => {
       if (!isSameBase(baseText, expected.texts.base)) return;
       this.recover();
+      rmSync(this.stepsFile, { force: true });
       this.writeLikeCopy(this.baseFile, formatBase(base));
     });
   }
@@ -116,7 +117,7 @@ export class ShadowStore {
     }).catch(ignoreCibError);
   }
 
-  /** The web UI's record of the single changes in the copy. Other tools do not update it. */
+  /** The web UI's record of the single changes in the copy. Other tools only delete it, on a commit or reset. */
   readSteps(): string | undefined {
     return readIfReadable(this.stepsFile);
   }

@@ -1,5 +1,5 @@
 /** How the web UI shows a draft, drops its changes and resolves its conflicts, on a CIB file. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { unpack } from '../../../cib/cluster/unpack.js';
@@ -36,6 +36,7 @@ function setUp(t: Test) {
   const summary = async (choices?: Choices) => draftSummary(await open(), undefined, NOW, choices);
   const shadow = async () => UserShadow.open(await open(), undefined);
   return {
+    directory,
     shell,
     summary,
     add: async (...lines: string[]) => stage(await open(), { lines: lines }, planner),
@@ -168,6 +169,16 @@ t.test('a change in conflict stays a step of its own, wherever a colleague moves
   t.same(await steps(), ['b', 'c']);
   t.same([(await form('a')).meta, (await form('b')).meta], [{ priority: '3' }, { priority: '2' }]);
 });
+
+for (const ending of ['commit', 'reset'])
+  t.test(`a ${ending} in the shell leaves no steps`, async (t) => {
+    const { shell, add, steps, directory } = setUp(t);
+    await add('resource meta a priority=2');
+    await shell.run(`cib ${ending} web-ui`, 'resource meta a set priority 1');
+    t.notOk(existsSync(join(directory, '.steps.web-ui')), 'the record can hold passwords');
+    await shell.run('cib use web-ui', 'resource meta b set priority 2');
+    t.same(await steps(), ['b']);
+  });
 
 t.test('conflicts leave the draft visible, and each is resolved on its own', async (t) => {
   const { shell, add, summary, resolve, ids } = setUp(t);
