@@ -1,7 +1,7 @@
 /** Turns lines of pcs into edits of the configuration. */
 
 import { MASK } from '../../cib/options/secrets.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { isKnown } from '../../cib/schema/versions.js';
 import type { Element } from '../../cib/xml/element.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
@@ -88,7 +88,7 @@ export const isAllowed = (line: string): Promise<boolean> =>
     () => false,
   );
 
-/** pcs advises `--force`. */
+/** pcs refuses a line, but accepts it with `--force`. */
 export class NeedsForce extends CibError {
   constructor(
     message: string,
@@ -117,8 +117,9 @@ export async function editedBy(
       await assertAllowed(words).catch((error: unknown) => {
         throw error instanceof CommandLineError ? new CibError('EINVAL', error.message) : error;
       });
-      const printed = await run(['-f', file, ...words], now).catch((error: unknown) => {
-        const mayForce = error instanceof CibError && error.message.includes('--force') && !words.includes('--force');
+      const printed = await run(['-f', file, ...words], now).catch(async (error: unknown) => {
+        if (!(error instanceof CibError)) throw error;
+        const mayForce = await run(['-f', file, ...words, '--force'], now).catch(ignoreCibError);
         throw mayForce ? new NeedsForce(error.message, lines.with(at, `${line} --force`)) : error;
       });
       const output = printed.output.split('\n').filter(Boolean);

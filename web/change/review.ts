@@ -91,8 +91,7 @@ export async function review(client: CibClient, draft: PreviewedEdits, requester
       .map(({ text }) => text);
   const plan: PlanView = {
     commands,
-    // pcs has printed some of the findings already.
-    remarks: draft.remarks.filter((remark) => !verdict.findings.some(({ text }) => text === remark)),
+    remarks: draft.remarks,
     errors: [...objections, ...textsOf(true)],
     warnings: [...textsOf(false), ...warnings, ...impactWarnings(impact)],
     needsForce: !verdict.accepted || objections.length > 0,

@@ -258,9 +258,17 @@ t.test("a form's value keeps a masked part, and no answer has a new password", a
   t.notMatch(JSON.stringify(await plan(client, form('passwd', 'MadeUp1'), planner)), 'MadeUp1');
 });
 
-t.test("pcs's advice to use --force comes with that alternative", async (t) => {
-  const { alternative } = await plan(await cluster(t), commands('resource create lost ocf:test:Missing'), planner);
-  t.same(alternative?.lines, ['resource create lost ocf:test:Missing --force']);
+t.test('--force is offered only where it helps', async (t) => {
+  const client = await cluster(t);
+  const offered = async (line: string) => (await plan(client, commands(line), planner)).alternative?.lines;
+  t.same(await offered('resource create lost ocf:test:Missing'), ['resource create lost ocf:test:Missing --force']);
+  t.equal(await offered('resource create a ocf:test:Missing'), undefined, 'the id is in use');
+});
+
+t.test('a finding that pcs has for files is shown once', async (t) => {
+  const line = 'resource meta a migration-threshold=many';
+  const { remarks, errors = [], warnings = [] } = await plan(await cluster(t), commands(line), planner);
+  t.equal([...remarks, ...errors, ...warnings].filter((text) => text.includes('many')).length, 1);
 });
 
 t.test('a preview omits the warnings that apply only to a CIB file', async (t) => {

@@ -74,7 +74,7 @@ export class PcsContext {
     return !this.copy && file !== undefined && file !== '-' && !existsSync(file);
   }
 
-  /** Warns of something that the command has not checked. The web UI edits a file, and then checks it on the cluster. */
+  /** A warning that the web UI does not need: it edits a file, and then checks the result on the cluster. */
   warnOfUnchecked(text: string): void {
     if (this.isAboutCluster || this.world.env[ON_BEHALF] === undefined) this.reports.warning(text);
   }

@@ -45,8 +45,9 @@ const ON_FILES: ReadonlySet<FindingCode> = new Set([
   'setting-ignored',
 ]);
 
-export const reviewerFor = ({ reports, isAboutCluster, world }: PcsContext): Reviewer => ({
+export const reviewerFor = (context: PcsContext): Reviewer => ({
   verified({ findings, refusals }) {
+    const { reports, isAboutCluster, world } = context;
     const { hasWarned } = reports;
     for (const { code } of findings) reports.debug(`Finding: ${code}`);
     if (!reports.forced) {
@@ -60,7 +61,7 @@ export const reviewerFor = ({ reports, isAboutCluster, world }: PcsContext): Rev
       const isForUser = world.terminal && code !== 'fence-device-missing';
       // Upstream's pcs stores any on-fail in silence.
       const isOnFiles = ON_FILES.has(code) && !after.includes('on-fail');
-      if (isAboutCluster || isForUser || isOnFiles) reports.warning(text);
+      if (isAboutCluster || isForUser || isOnFiles) context.warnOfUnchecked(text);
     }
   },
 });
