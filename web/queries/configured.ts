@@ -31,6 +31,8 @@ export interface ConfiguredOperation {
   readonly scope: string;
   /** The template or resource that it is taken from. */
   readonly owner?: string | undefined;
+  /** Without it, the page of 0.8.0 removes an operation to edit it, even if it is a template's. */
+  readonly readOnly: string;
 }
 
 export interface ConfiguredProperties {
@@ -44,7 +46,8 @@ const masked = (pairs: Iterable<readonly [name: string, value: string]>): Values
 function operationOf(op: Element, all: readonly Element[], primitive: Element): ConfiguredOperation {
   const { id = '', name = '', ...options } = masked(op.attributes());
   const owner = op.parent?.parent;
-  return { id, name, options, scope: operationName(op, all), ...(owner !== primitive && { owner: owner?.id }) };
+  const readOnly = 'This cluster runs a newer release, so use its own page.';
+  return { id, name, options, readOnly, scope: operationName(op, all), ...(owner !== primitive && { owner: owner?.id }) };
 }
 
 const resourceIn = (cib: Element | undefined, id: string): Element | undefined =>
