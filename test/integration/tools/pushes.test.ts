@@ -47,6 +47,11 @@ const REMOVALS = [
   [['group g fs db'], '//group'],
   [['group g fs db', 'order o Mandatory: g app', 'colocation k inf: app g'], '//group | //constraints/*'],
   [['group g fs db app'], "//primitive[@id!='app']"],
+  [['order o Mandatory: fs db app', 'colocation k inf: fs db app'], "//primitive[@id!='app'] | //constraints/*"],
+  [
+    ['primitive last ocf:own:Logged meta target-role=Stopped', 'order o Mandatory: fs db ( app ) last'],
+    "//primitive[@id='fs' or @id='db'] | //resource_set[resource_ref/@id='fs']",
+  ],
 ] as const;
 
 for (const [statements, xpath] of REMOVALS)
@@ -65,6 +70,24 @@ t.test('an interrupted removal puts the constraints and the order of a group bac
   const before = await must('cibadmin -Q -o configuration');
   await must(`mkfifo fs.gate; ${remove("//primitive[@id!='app'] | //rsc_order")}
     cibadmin --replace --xml-file new.xml & exec 3>fs.gate; kill -TERM $!; wait $! || true; rm fs.gate; exec 3>&-; crm_resource --wait`);
+  t.equal(await must('cibadmin -Q -o configuration'), before);
+});
+
+t.test('an interrupted removal puts a constraint with sets back', async (t) => {
+  await configure('primitive last ocf:own:Logged', 'order o Mandatory: fs db app last');
+  const before = await must('cibadmin -Q -o configuration');
+  await must(`mkfifo fs.gate; ${remove("//*[@id='fs' or @id='db']")}
+    cibadmin --replace --xml-file new.xml & exec 3>fs.gate; kill -TERM $!; wait $! || true; rm fs.gate; exec 3>&-; crm_resource --wait`);
+  t.equal(await must('cibadmin -Q -o configuration'), before);
+});
+
+t.test('the undo of the hold puts back what a killed removal has cut', async (t) => {
+  await configure('group g fs app', 'order o Mandatory: db g');
+  const before = await must('cibadmin -Q -o configuration');
+  await must(`mkfifo fs.gate; ${remove("//primitive[@id!='app'] | //rsc_order")}
+    cibadmin --replace --xml-file new.xml & exec 3>fs.gate; kill -KILL $!; wait $! || true; rm fs.gate; exec 3>&-; crm_resource --wait`);
+  const [revision] = (await must('crm cib log | tail -1')).split(' ');
+  await must(`crm -w cib undo ${revision}`);
   t.equal(await must('cibadmin -Q -o configuration'), before);
 });
 
@@ -131,6 +154,15 @@ t.test('an unedited file or shadow copy reverts later changes only on request', 
   }
 });
 
+t.test('diff-against merges the first meta attributes of both sides', async (t) => {
+  await configure();
+  await must('pcs resource create bare ocf:pacemaker:Dummy; pcs cluster cib old.xml; cp old.xml new.xml');
+  await must('pcs -f new.xml resource meta bare priority=7; pcs resource meta bare failure-timeout=9');
+  await must('pcs cluster cib-push new.xml diff-against=old.xml');
+  t.match(await must('crm configure show bare'), /meta (?=.*priority=7)(?=.*failure-timeout=9)/);
+  await must('pcs resource delete bare');
+});
+
 t.test('diff-against keeps a later change, and refuses one of the same value', async (t) => {
   const push = 'pcs cluster cib-push $T/new.xml diff-against=$T/old.xml';
   await configure();
@@ -141,4 +173,15 @@ t.test('diff-against keeps a later change, and refuses one of the same value', a
   t.equal(await priority('db'), '3\n');
   await must(`${push} --force`);
   t.equal(await priority('db'), '2\n');
+});
+
+t.test('a backup from the middle of a restart stops nothing, and starts nothing that was stopped since', async (t) => {
+  await configure();
+  const during = await must(`mkfifo db.gate; crm resource restart db & exec 3>db.gate
+    cibadmin -Q -o resources | tee backup.xml; rm db.gate; exec 3>&-; wait $!`);
+  t.match(during, 'held-for');
+  const RESTORE = 'cibadmin --replace -o resources --xml-file backup.xml; crm_resource --wait; echo *.state';
+  t.match(await must(RESTORE), 'db.state');
+  t.notMatch(await must(`crm -w resource stop db; ${RESTORE}`), 'db.state');
+  t.match(await must('crm -w resource start db; echo *.state'), 'db.state');
 });

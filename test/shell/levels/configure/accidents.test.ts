@@ -106,15 +106,40 @@ t.test('a rename follows a promotion score that a node takes by id-ref', async (
     'primitive holder Dummy params $id=scores master-db=5',
     'primitive pairs Dummy params $one:master-db=6',
     'primitive other Dummy params master-db=7',
+    'primitive near Dummy params $id=indirect @two',
+    'primitive far Dummy params $two:master-db=8',
+    'node 3: gamma attributes $id-ref=indirect',
     'node 1: alpha attributes $id-ref=scores',
     'node 2: beta attributes @one',
   ];
   t.ok(await feed('load update', statements.join('\n')), output());
   t.ok(await run('configure rename db sql'), output());
-  t.same((await show()).match(/master-\w+=\d/g)?.sort(), ['master-db=7', 'master-sql=5', 'master-sql=6']);
+  t.same((await show()).match(/master-\w+=\d/g)?.sort(), [
+    'master-db=7',
+    'master-sql=5',
+    'master-sql=6',
+    'master-sql=8',
+  ]);
 });
 
 t.test('rsctest refuses a resource that the status shows as active', async (t) => {
   const { cluster } = await loadedCluster(t, `primitive db ocf:pacemaker:Dummy`);
   t.match(await cluster.run('crm configure rsctest db'), { status: 1, output: /db is active on n1.*Stop all/s });
+});
+
+t.test('a colocation that contradicts a mandatory one is refused', async (t) => {
+  const resources = ['primitive a ocf:pacemaker:Dummy', 'primitive b ocf:pacemaker:Stateful'];
+  const site = [
+    ...resources,
+    'clone bs b meta promotable=true',
+    'location l bs role=Promoted 1: n1',
+    'colocation with inf: a bs',
+  ].join('\n');
+  const rows = { '-inf: a bs': 1, '-inf: bs a:Started': 1, '-100: a bs': 0, '-inf: a bs:Promoted': 0 };
+  for (const [rest, status] of Object.entries({ ...rows, '-inf: a bs node-attribute=rack': 0 })) {
+    const { cluster } = await loadedCluster(t, site);
+    const result = await cluster.run(`crm configure colocation apart ${rest}`);
+    t.equal(result.status, status, rest);
+    if (status === 1) t.match(result.output, /must run apart, but by with together/);
+  }
 });
