@@ -63,7 +63,7 @@ export function orderedPairs(order: ConfiguredConstraint, expand: Expand): Order
   return expanded(order.sets, expand).flatMap((set, at, sets) => {
     const { role: action = 'start', members, element } = set;
     const ownKind = element.get('kind') ?? kind;
-    const within = ownKind === 'Serialize' ? allPairs(members) : isSequential(set) ? neighbours(members) : [];
+    const within = ownKind === 'Serialize' || isSequential(set) ? neighbours(members) : [];
     const own = described(within, { firstAction: action, nextAction: action, kind: ownKind, isAlternative: false });
     const earlier = sets[at - 1];
     if (!earlier) return own;

@@ -96,6 +96,15 @@ t.test('rules and serialized orders are spelled out', async (t) => {
   t.same(texts, ['a avoids nodes where rack eq 7', 'b is serialized with a']);
 });
 
+t.test('a serialized set is a chain, since an arrow for each pair would fill many screens', async (t) => {
+  const constraints = `<rsc_order id="o" kind="Serialize">${set('abcd', 'sequential="false"')}</rsc_order>`;
+  const [order] = constraintViews(parseXml(cibWith({ constraints })));
+  t.same(
+    order?.links?.map(({ from, to }) => from + to),
+    ['ab', 'bc', 'cd'],
+  );
+});
+
 t.test('a node on which the migration-threshold is reached is marked', async (t) => {
   const state = (id: number, count: string): string =>
     `<node_state id="${id}" uname="n${id}" in_ccm="true" crmd="online" join="member" expected="member">
