@@ -123,7 +123,10 @@ t.test('the editor', { skip: !CHROMIUM && 'chromium is not installed' }, async (
     await open('app', 'two');
     await overwrite('two', 'four');
     await press('Save and review');
-    await page.getByRole('alert').getByText(/mine is four/).waitFor();
+    await page
+      .getByRole('alert')
+      .getByText(/mine is four/)
+      .waitFor();
     await press('Revert');
     t.pass();
   });

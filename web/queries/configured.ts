@@ -47,7 +47,14 @@ function operationOf(op: Element, all: readonly Element[], primitive: Element): 
   const { id = '', name = '', ...options } = masked(op.attributes());
   const owner = op.parent?.parent;
   const readOnly = 'This cluster runs a newer release, so use its own page.';
-  return { id, name, options, readOnly, scope: operationName(op, all), ...(owner !== primitive && { owner: owner?.id }) };
+  return {
+    id,
+    name,
+    options,
+    readOnly,
+    scope: operationName(op, all),
+    ...(owner !== primitive && { owner: owner?.id }),
+  };
 }
 
 const resourceIn = (cib: Element | undefined, id: string): Element | undefined =>

@@ -93,6 +93,7 @@ const NUMERIC = { numeric: true } as const;
 function summaryOf({ cib, options, dc, quorate, haveFencing, run }: Cluster, secret: RegExp): Summary {
   return {
     id: 'cluster',
+    format: 2,
     name: options.text.get('cluster-name') ?? '',
     ...(dc && { dc: dc.name }),
     quorum: quorate || isTrue(cib.get('have-quorum')),

@@ -1,0 +1,13 @@
+/** Reads the view of another cluster whose node runs 0.8.0. */
+import type { ServiceState } from '../../lib/services/states.js';
+import type { ClusterView } from './view.js';
+
+const RENAMED_STATES: Readonly<Record<string, ServiceState>> = { busy: 'changing', stopped: 'down', off: 'stopped' };
+
+export function withCurrentStates(view: ClusterView): ClusterView {
+  if (view.summary[0]?.format !== undefined) return view;
+  return {
+    ...view,
+    resources: view.resources.map((row) => ({ ...row, state: RENAMED_STATES[row.state] ?? row.state })),
+  };
+}
