@@ -22,7 +22,7 @@ export async function whileWriting(t: Test, hosts: DebianHosts, task: () => Prom
   const write = async () => {
     for (; !isDone; await sleep(WRITE_INTERVAL_MS)) {
       const name = `write-${writes++}`;
-      const host = `node${(writes % 3) + 1}`;
+      const host = `node${(writes % hosts.names.length) + 1}`;
       const { status } = await hosts.attempt(host, `crm_attribute -n ${name} -v 1`);
       if (status === 0) acknowledged.set(name, `${host} at ${new Date().toISOString()}`);
     }
