@@ -131,10 +131,15 @@ function configuration({ settingsDirectory = '/etc/default', pam = { auth: 'logi
   ];
 }
 
+/** The changelog has the upgrade steps, so it is installed among the pages. That changes the links between them. */
+function relinked(entry) {
+  if (!entry.source.endsWith('.md')) return entry;
+  const text = readFileSync(entry.source, 'utf8');
+  return { path: entry.path, content: text.replaceAll('](docs/', '](').replaceAll('../CHANGELOG.md', 'CHANGELOG.md') };
+}
+
 const documentation = (directory) => [
-  ...tree(at('docs'), directory),
-  // It has the upgrade steps, and is installed beside the pages that it links to.
-  { path: `${directory}/CHANGELOG.md`, content: readFileSync(at('CHANGELOG.md'), 'utf8').replaceAll('](docs/', '](') },
+  ...[...tree(at('docs'), directory), { path: `${directory}/CHANGELOG.md`, source: at('CHANGELOG.md') }].map(relinked),
   ...licenceEntries(directory),
 ];
 
