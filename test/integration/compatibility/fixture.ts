@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Test } from 'tap';
@@ -8,11 +8,12 @@ import { CHECKOUT } from '../../harness/examples.js';
 export function fixture(name: string) {
   const source = join(CHECKOUT, 'test/golden/stores', name);
   const read = (file: string): string => readFileSync(join(source, file), 'utf8');
+  const list = (directory: string): string[] => readdirSync(join(source, directory));
   const copyFixture = (t: Test): string => {
     const directory = mkdtempSync(join(tmpdir(), 'store-'));
     t.teardown(() => rmSync(directory, { recursive: true }));
     cpSync(source, directory, { recursive: true });
     return directory;
   };
-  return { read, copyFixture };
+  return { read, list, copyFixture };
 }
