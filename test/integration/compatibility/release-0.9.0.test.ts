@@ -75,7 +75,7 @@ t.test('the custodians, the base of an exported file, and the steps of a draft',
     recorded.map(({ objects }) => objects),
     [['b'], ['slow'], ['ld2']],
   );
-  await (await UserShadow.open(client, undefined)).drop(recorded[0]?.id ?? '', { now: Date.now, mayGrant: true });
+  await (await UserShadow.open(client, undefined)).drop(recorded[0]?.id ?? '', { now: Date.now });
   t.same(
     (await steps()).map(({ lines }) => lines),
     recorded.slice(1).map(({ lines }) => lines),
