@@ -1,11 +1,12 @@
 import { int } from '../../number/int.js';
+import type { Element } from '../../xml/element.js';
 import { epoch, recheckBy } from '../context.js';
 import { failures } from '../failcounts.js';
 import { toSeconds } from '../interval.js';
 import { note } from '../log.js';
 import { findNode } from '../nodes.js';
 import { compareDigests, needsHostName } from '../operations/digest.js';
-import { Execution, Exit, type HistoryOperation, isFailureEntry } from './operation.js';
+import { Execution, Exit, type HistoryOperation, intervalOf, isFailureEntry } from './operation.js';
 import { callOf } from './order.js';
 
 /** Probe results that report a state rather than a failure, and so never expire. */
@@ -58,10 +59,14 @@ function recheckAtExpiry({ resource: { cluster }, probe, exit }: HistoryOperatio
  * every action there would fail. A failed migration has no fail count, so with a clock that is behind it would expire
  * at once, and be repeated for ever. Pacemaker lets both expire.
  */
-function awaitsRecovery({ resource, xml, task, intervalMs }: HistoryOperation): boolean {
-  const applies = (resource.isRemoteConnection && intervalMs > 0) || task.startsWith('migrate_');
-  if (!applies || !resource.cluster.safeguards) return false;
-  return !xml.parent?.elements('lrm_rsc_op').some((entry) => callOf(entry) > callOf(xml));
+function awaitsRecovery({ resource, xml, task }: HistoryOperation): boolean {
+  if (!resource.cluster.safeguards) return false;
+  const entries = (): Element[] => xml.parent?.elements('lrm_rsc_op') ?? [];
+  const isLatest = (entry: Element): boolean => !entries().some((other) => callOf(other) > callOf(entry));
+  // The expiry of any entry, such as that of the start, clears the connection's failures.
+  const isLoss = (entry: Element): boolean => intervalOf(entry) > 0 && (entry === xml || isFailureEntry(entry));
+  if (resource.isRemoteConnection && entries().filter(isLoss).some(isLatest)) return true;
+  return task.startsWith('migrate_') && isLatest(xml);
 }
 
 /** A failed monitor of a remote connection does not expire until the remote node has been fenced. */

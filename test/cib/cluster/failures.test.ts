@@ -1,7 +1,7 @@
 import t from 'tap';
 import { failures } from '../../../cib/cluster/failcounts.js';
 import { meta } from '../../harness/cib.js';
-import { cluster, dummy, resourceIn, SECONDS, type Small } from './small.js';
+import { cluster, dummy, type Entry, requiredOf, resourceIn, SECONDS, type Small } from './small.js';
 
 const CLONE = `<clone id="C">${dummy('A')}</clone>`;
 
@@ -59,5 +59,26 @@ t.test('a failure with on-fail=block does not expire', (t) => {
     history: { n1: { A: [{ task: 'start' }, { task: 'monitor', interval: 10_000, exit: 1 }] } },
   };
   t.equal(countOf(small, 'A', true).failCount, 1);
+  t.end();
+});
+
+t.test("a lost connection's failure is not cleared before its recovery", (t) => {
+  const clears = (...later: readonly Entry[]): boolean => {
+    const lost = { task: 'monitor', interval: 30_000, exit: 1, age: 90, lastFailure: true };
+    const small = {
+      resources: dummy(
+        'far',
+        meta('far', { 'failure-timeout': '60s' }),
+        'class="ocf" provider="pacemaker" type="remote"',
+      ),
+      transient: {
+        n1: { 'fail-count-far#monitor_30000': '1', 'last-failure-far#monitor_30000': String(SECONDS - 90) },
+      },
+      history: { n1: { far: [{ task: 'start', age: 900 }, lost, ...later] } },
+    };
+    return requiredOf(cluster(small, { safeguards: true })).includes('clear failures far on n1');
+  };
+  t.notOk(clears(), 'not even because its start is old');
+  t.ok(clears({ task: 'stop', age: 5 }));
   t.end();
 });
