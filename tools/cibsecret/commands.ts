@@ -1,6 +1,7 @@
 import { SECRET } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { mayBeInEffect } from '../../lib/clients/cib/unstored.js';
 import type { Context } from '../../lib/command/context.js';
 import { affectedParameters, getParameter, plainTextIds, removeParameter, setParameter } from './parameter.js';
 import type { Store } from './store.js';
@@ -64,8 +65,9 @@ async function set(job: Job, resource: string, parameter: string, value?: string
   await store.set(resource, parameter, secret);
   if (client && current !== SECRET) {
     await setParameter(client, resource, parameter, SECRET).catch(async (error: unknown) => {
-      // The user has declined the change at crm's prompt.
-      if (error instanceof CibError && error.code === 'ECANCELED')
+      // A placeholder that is or may be in effect needs its value.
+      const isRefused = !mayBeInEffect(error) && (await getParameter(client, resource, parameter, true)) !== SECRET;
+      if (isRefused)
         await (earlier === undefined ? store.remove(resource, parameter) : store.set(resource, parameter, earlier));
       throw error;
     });

@@ -2,6 +2,8 @@
 
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { isReachable } from '../../../cib/cluster/placement/instances.js';
+import { FENCED_BOOT } from '../../../cib/document/boots.js';
+import { FENCING_RECORD, readFencingRecord } from '../../../cib/document/fencings.js';
 import { Element } from '../../../cib/xml/element.js';
 import { queryCib } from '../../../lib/clients/cib/find.js';
 import { withStatus } from '../../../lib/editing/impact.js';
@@ -13,6 +15,14 @@ import { openLog } from '../../change/log.js';
 import type { Session } from '../../session.js';
 import { waiterOf } from '../../wait.js';
 import { commandOnHosts, localNode } from './stop-plan.js';
+
+/** Of the status, a stopped cluster keeps the fenced boots, but not the records that count its fencings. */
+function beforeColdStart(cib: Element): Element {
+  const entries = (name: string): Element[] => cib.child('status')?.elements(name) ?? [];
+  const fencedSince = new Set(entries(FENCING_RECORD).map((record) => readFencingRecord(record).node));
+  const kept = entries(FENCED_BOOT).flatMap((boot) => (fencedSince.has(boot.id ?? '') ? [] : boot.clone()));
+  return withStatus(cib, new Element('status', {}, kept));
+}
 
 /** @param start returns whether the services have started on all hosts */
 export async function followingStart(
@@ -30,7 +40,7 @@ export async function followingStart(
   if (!(await start())) return;
   const client = change.log?.client ?? access.client();
   await waitForJoin(client, await waiterOf(session), nodes);
-  change.log ??= await ResultLog.open(client, before?.cib ?? withStatus(await queryCib(client), new Element('status')));
+  change.log ??= await ResultLog.open(client, before?.cib ?? beforeColdStart(await queryCib(client)));
   change.hasCommitted = true;
   change.written = { ...change.written, joining: nodes };
 }

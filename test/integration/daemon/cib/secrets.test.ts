@@ -23,6 +23,8 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   await lab('stop', 'node3');
   await must('cibsecret set db key MadeUp1 && crm_resource --wait');
   await got(/start db node\d MadeUp1/);
+  t.match(await sh('crm resource secret db set kye MadeUp0'), { status: 1, output: /kye/ });
+  t.not((await sh('cibsecret --no-cib get db kye')).status, 0, 'a refused secret is not kept');
 
   forget();
   t.match(await must('cibsecret set db key MadeUp2', 'node2'), 'is not restarted');

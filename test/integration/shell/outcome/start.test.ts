@@ -13,3 +13,13 @@ t.test('every enabled service has to start', async (t) => {
     output: /not running: a /,
   });
 });
+
+t.test('a fencing before the stop is not reported', async (t) => {
+  const fence = `crm configure delete net; crm configure primitive power stonith:fence_lab
+    crm -w configure property fencing-enabled=true fencing-race-delay=0; crm --force --follow node fence node2
+    until crm status | grep -q 'Online:.*node2'; do sleep 0.2; done; crm_resource --wait`;
+  t.match(await sh(fence), { status: 0 });
+  const { status, output } = await sh(RESTART);
+  t.equal(status, 0, output);
+  t.notMatch(output, /fenced/);
+});
