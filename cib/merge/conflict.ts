@@ -13,6 +13,8 @@ export type ConflictKind =
   | 'creation'
   /** One side replaced, redefined or possibly renamed an element that the other changed or refers to. */
   | 'replacement'
+  /** I override an operation that a resource has inherited, and they changed that operation. */
+  | 'override'
   /** One side renamed a resource, and the other added a pattern that matches only one of its names. */
   | 'pattern'
   /** The sides' members contradict each other in order or number. */

@@ -11,7 +11,7 @@ import { MergedTree } from './draft.js';
 import { checkContainers, checkReferences } from './integrity.js';
 import { propagateRenames } from './mentions.js';
 import { decideOverlaps } from './overlaps.js';
-import { withOverriddenOperations } from './overrides.js';
+import { decideOverrides, withOverriddenOperations } from './overrides.js';
 import type { Rename, Renames } from './recorded.js';
 import { upgradedRenames, withCommonSchema } from './schemas.js';
 
@@ -56,6 +56,7 @@ export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): M
   const alignment = new Alignment(withOverriddenOperations(common), recorded, purpose === 'rollback');
   const decisions = new Decisions(alignment, resolve, purpose);
   decideOverlaps(decisions, BOOKKEEPING);
+  decideOverrides(decisions);
   const undisputed = decisions.conflicts.length === 0 ? decisions.revision : -1;
   let draft = new MergedTree(decisions);
   while (repair(decisions, draft)) draft = new MergedTree(decisions);

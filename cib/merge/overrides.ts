@@ -1,8 +1,11 @@
-/** Gives a common ancestor to the operations with which both sides override those of a template. */
-import { overrideKey } from '../view/view.js';
+/** Merges the operations with which a resource overrides those that it has inherited. */
+import { groupBy } from '../order/lists.js';
+import { overrideKey, resourceView } from '../view/view.js';
 import { Element } from '../xml/element.js';
 import type { Versions } from './conflict.js';
+import type { Decisions } from './decisions.js';
 import { objectsIn } from './objects.js';
+import type { Unit, Version } from './unit.js';
 
 const operationsOf = (resource: Element | undefined): Element[] => resource?.child('operations')?.elements('op') ?? [];
 
@@ -37,4 +40,53 @@ export function withOverriddenOperations(cibs: Versions<Element>): Versions<Elem
     resource.child('operations')?.append(copy);
   }
   return { ...cibs, base };
+}
+
+/**
+ * My new override conflicts with their change of the operation that it replaces. A copy would revert that change, and
+ * cannot be told from a hand-written override, which must not receive it.
+ */
+export function decideOverrides(decisions: Decisions): void {
+  // An undo restores an override that has existed.
+  if (decisions.purpose !== 'merge') return;
+  const { alignment } = decisions;
+  const templateOf = (resource: Unit, version: Version): Unit | undefined =>
+    alignment.ownerOf(version, resource.element(version)?.get('template') ?? '');
+  for (const resource of alignment.units) {
+    if (resource.isWhole || decisions.isDecided(resource) || !resource.element('mine')?.child('operations')) continue;
+    const template = templateOf(resource, 'mine');
+    const source = resource.base && (!template || template === templateOf(resource, 'base')) ? resource : template;
+    if (source?.base && source.theirs) decideOverridesOf(decisions, resource, source);
+  }
+}
+
+/** @param source has the operations that would apply without my overrides: the resource, or its new template */
+function decideOverridesOf(decisions: Decisions, resource: Unit, source: Unit): void {
+  const { alignment } = decisions;
+  const view = resourceView(source.element('base') as Element);
+  // A list that is shared by `id-ref` can only be replaced as a whole.
+  const isShared = (view.element.child('operations') ?? view.template?.child('operations'))?.has('id-ref') === true;
+  const keyOf = isShared ? (): string => '' : overrideKey;
+  for (const [key, mine] of groupBy(operationsOf(resource.element('mine')), keyOf)) {
+    const isReplaced = (op: Element): boolean => keyOf(op) === key;
+    const versions = ['base', 'theirs'] as const;
+    if (versions.some((version) => operationsOf(resource.element(version)).some(isReplaced))) continue;
+    const [base = [], theirs = []] = versions.map((version) =>
+      resourceView(source.element(version) as Element)
+        .operations.map(({ element }) => element)
+        .filter(isReplaced),
+    );
+    const all = { base, mine, theirs };
+    const meaningOf = (version: Version, op: Element): string => alignment.canonicalReaders[version].meaning(op);
+    const onlyIn = (version: Version, other: Version): Element | undefined =>
+      all[version].find((op) => all[other].every((each) => meaningOf(other, each) !== meaningOf(version, op)));
+    const differs = (version: Version): boolean => !!(onlyIn(version, 'theirs') ?? onlyIn('theirs', version));
+    if (!differs('base') || !differs('mine')) continue;
+    const changed = { base: onlyIn('base', 'theirs'), theirs: onlyIn('theirs', 'base') };
+    const shown = mine.find((op) => op.get('name') === (changed.base ?? changed.theirs)?.get('name')) ?? mine[0];
+    const unitOf = (element: Element | undefined): Unit => alignment.unitOf('mine', element as Element) as Unit;
+    if (decisions.conflict('override', unitOf(shown), { sides: { ...changed, mine: shown } }) === 'mine') continue;
+    const lists = resource.entries.filter((entry) => (entry.appearance.node as Element).name === 'operations');
+    for (const unit of isShared ? lists : mine.map(unitOf)) decisions.take(unit, 'theirs');
+  }
 }

@@ -133,6 +133,7 @@ function reasonOf({ kind, referrer }: Conflict): string {
 
 const REASONS: Partial<Record<ConflictKind, string>> = {
   replacement: '; one side replaced or renamed what the other changed',
+  override: '; mine overrides an inherited operation that theirs has changed',
   access: '; together they could grant access that neither grants',
 };
 

@@ -22,7 +22,8 @@ const CONFIGURATION = [
   'primitive twin ocf:test:A op monitor interval=10s op monitor interval=60s timeout=20s OCF_CHECK_LEVEL=10',
 ];
 const TIMES = ['40s', '50s', undefined];
-const FIELDS: readonly (readonly [string, string, string, readonly (string | undefined)[]])[] = [
+type Field = readonly [object: string, scope: string, name: string, values: readonly (string | undefined)[]];
+const FIELDS: readonly Field[] = [
   ['property', '', 'batch-limit', ['2', '3', undefined]],
   ['own', 'params', 'x', ['2', 'a b="c"', '-1', undefined]],
   ['own', 'params', 'passwd', ['new', 'other', undefined]],
@@ -37,16 +38,25 @@ const FIELDS: readonly (readonly [string, string, string, readonly (string | und
   ['twin', 'monitor.60s', 'timeout', TIMES],
   ['twin', 'monitor.10s', 'timeout', ['40s', '50s']],
 ];
+const TEMPLATE_FIELDS: readonly Field[] = [
+  ['base', 'monitor', 'timeout', ['35s', undefined]],
+  ['base', 'monitor', 'on-fail', ['stop']],
+  ['base', 'monitor', 'interval', ['18s']],
+  ['base', 'start', 'timeout', ['90s']],
+  ['base', 'meta', 'priority', ['4']],
+];
 
 const pathOf = ({ object, scope, name }: ValueEdit): string => `${object}.${scope && `${scope}.`}${name}`;
 const lineOf = (edit: ValueEdit): string =>
   edit.value === undefined ? `unset ${pathOf(edit)}` : `set ${pathOf(edit)} '${edit.value}'`;
-const EDITS = fc.uniqueArray(
-  fc.constantFrom(
-    ...FIELDS.flatMap(([object, scope, name, all]) => all.map((value) => ({ object, scope, name, value }))),
-  ),
-  { minLength: 1, maxLength: 4, selector: pathOf },
-);
+const editsOf = (fields: readonly Field[]) =>
+  fc.uniqueArray(
+    fc.constantFrom(
+      ...fields.flatMap(([object, scope, name, all]) => all.map((value) => ({ object, scope, name, value }))),
+    ),
+    { minLength: 1, maxLength: 4, selector: pathOf },
+  );
+const EDITS = editsOf(FIELDS);
 
 const planner = { previews: new Previews(), now: () => NOW, mayGrant: true };
 const DRAFT = { kind: 'draft', lines: [] } as const;
@@ -140,6 +150,37 @@ t.test('a form is `set`', async (t) => {
       if (found !== wanted) throw new Error(`page:  ${found}\nshell: ${wanted}`);
     }),
     { numRuns: 80 },
+  );
+  t.same([...seen].sort(), [false, true], 'some cases conflict, and some merge');
+});
+
+t.test("an edit never reverts a colleague's change of a template", async (t) => {
+  const seen = new Set<boolean>();
+  const fields = FIELDS.filter(([object]) => object === 'heir');
+  const flows = fc.constantFrom('staged in the shell', ...Object.keys(FLOWS));
+  const isMonitor = ({ scope }: ValueEdit): boolean => scope === 'monitor';
+  const commit = async (mine: ValueEdit[], theirs: ValueEdit[], flow: string): Promise<boolean> => {
+    if (flow in FLOWS)
+      return (FLOWS[flow] as (typeof FLOWS)[string])(await openForm(mine), () => commitInShell(theirs)).then(
+        () => true,
+        (error: Error) => (/conflict/.test(error.message) ? false : Promise.reject(error)),
+      );
+    const session = await shell(START);
+    for (const edit of mine) await session.run(lineOf(edit));
+    await commitInShell(theirs);
+    return session.run('commit force');
+  };
+  await fc.assert(
+    fc.asyncProperty(editsOf(fields), editsOf(TEMPLATE_FIELDS), flows, async (mine, theirs, flow) => {
+      const isRival = mine.some(isMonitor) && theirs.some(isMonitor);
+      await shell(START);
+      await commitInShell(isRival ? theirs : [...theirs, ...mine]);
+      const wanted = JSON.stringify([!isRival, stored()]);
+      const found = JSON.stringify([await commit(mine, theirs, flow), stored()]);
+      seen.add(isRival);
+      if (found !== wanted) throw new Error(`found:  ${found}\nwanted: ${wanted}`);
+    }),
+    { numRuns: 30 },
   );
   t.same([...seen].sort(), [false, true], 'some cases conflict, and some merge');
 });
