@@ -1,4 +1,5 @@
 /** The conflicts of a user's edits, as far as the user may see them. */
+import { isSameConfiguration } from '../../cib/merge/configuration.js';
 import type { Conflict, Side } from '../../cib/merge/conflict.js';
 import type { Merged } from '../../cib/merge/merge.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -36,6 +37,8 @@ export async function isRestricted({ client }: Branch): Promise<boolean> {
 
 /** Resolves the conflicts of a merge by the user's choices, and collects those that have none. */
 class Questions {
+  /** The keys of the conflicts in which the user has taken the cluster's side. */
+  readonly yielded = new Set<string>();
   private readonly open = new Map<string, Conflict>();
 
   constructor(
@@ -48,6 +51,7 @@ class Questions {
     const { key, sides } = this.shown(conflict);
     const choice = sides.find((side) => side === this.choices[key]);
     if (!choice) this.open.set(key, conflict);
+    if (choice === 'theirs') this.yielded.add(key);
     return choice ?? sides[0];
   };
 
@@ -65,7 +69,10 @@ class Questions {
     const epoch = this.current.get('epoch');
     if (this.mayHide && !isReadable(conflict)) return { key: digestOf([epoch]), text: UNREADABLE, sides: ['theirs'] };
     const text = conflictText(conflict, configuredSecrets());
-    const key = digestOf([conflict.path, text, text !== conflictText(conflict) && epoch]);
+    // The values of a form build one override, which is one question.
+    const question =
+      conflict.kind === 'override' ? conflictText({ ...conflict, mine: undefined }, configuredSecrets()) : text;
+    const key = digestOf([conflict.path, question, text !== conflictText(conflict) && epoch]);
     const object = enclosingObject(conflict.element);
     return { key, text, id: object?.element.get('uname') ?? object?.id, sides: ['mine', 'theirs'] };
   }
@@ -92,6 +99,11 @@ export class NeedsChoices extends Conflicting {
   }
 }
 
+export interface ContinuedVersion extends DraftVersion {
+  /** The user has given up this edit, or a part of it, for the cluster's change. */
+  readonly isRejected: boolean;
+}
+
 /**
  * Continues a draft with the edits of a text, form or preview that has shown an earlier version of it.
  * @param edited `shown` after each of the edits
@@ -105,13 +117,17 @@ export async function continued(
   edited: readonly DraftVersion[],
   draft: Edits,
   choices: Choices = {},
-): Promise<DraftVersion[]> {
+): Promise<ContinuedVersion[]> {
   const { renames } = await theirsFor(client, { base: shown.base, cib: shown.base }, draft.base);
   const questions = new Questions(draft.base, choices);
-  const versions: DraftVersion[] = [];
+  const { yielded } = questions;
+  const versions: ContinuedVersion[] = [];
   for (const after of edited) {
+    const count = yielded.size;
     const next = await carried([shown, after], draft, questions.resolve, renames);
-    versions.push({ ...next, cib: withStatus(next.cib, draft.base.child('status')) });
+    const isRejected =
+      yielded.size > count || (count > 0 && isSameConfiguration((versions.at(-1) ?? draft).cib, next.cib));
+    versions.push({ ...next, isRejected, cib: withStatus(next.cib, draft.base.child('status')) });
   }
   const conflicts = await questions.unanswered(client, shown.base);
   if (conflicts.length > 0) throw new NeedsChoices(conflicts);

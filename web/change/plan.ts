@@ -15,7 +15,7 @@ import { scanWords } from '../../shell/grammar/words.js';
 import { readCib } from '../access.js';
 import type { DraftVersion } from './carry.js';
 import { editedBy, NeedsForce } from './commands.js';
-import { continued, NeedsChoices } from './conflicts.js';
+import { type ContinuedVersion, continued, NeedsChoices } from './conflicts.js';
 import { refuseAclChanges } from './grant.js';
 import { blockedMoves, NeedsConstraint } from './moves.js';
 import { commitOperation, pcsWordsOf, planOfOperation, withOperations } from './operations.js';
@@ -61,8 +61,11 @@ export function commandsOf(request: ChangeRequest, user?: string): string[] {
   if (request.kind === 'undo') return [`crm cib undo ${request.revision}`];
   if (request.kind === 'operation') return [shellLine(['pcs', ...pcsWordsOf(request)])];
   if (isEmptyEdit(request)) return [shellLine(['crm', 'cib', 'commit', shadowNameOf(user)])];
-  return [...request.lines.map(shownCommand), ...(request.values ?? []).map(setCommand)];
+  return [request.lines, ...(request.values ?? [])].flatMap(commandsFor);
 }
+
+const commandsFor = (origin: DraftVersion['origin'] = []): string[] =>
+  'scope' in origin ? [setCommand(origin)] : origin.map(shownCommand);
 
 function setCommand(edit: ValueEdit): string {
   const { name, value } = edit;
@@ -228,8 +231,9 @@ async function draftOf(
   const { versions, remarks } = await runEdit(client, earlier, request, requester);
   const { cib, renames } = versions.at(-1) ?? earlier;
   const edits = { ...earlier, cib, renames };
+  const accepted = versions.filter(({ isRejected }) => !isRejected);
   return {
-    commands: commandsOf(request, user),
+    commands: isEmptyEdit(request) ? commandsOf(request, user) : accepted.flatMap(({ origin }) => commandsFor(origin)),
     remarks,
     objections: [...(await blockedMoves(client, edits, now())), ...(await mistypedValues(edits))],
     edits,
@@ -249,7 +253,7 @@ async function runEdit(
   present: Edits,
   { kind, lines, values = [], version, choices }: EditRequest,
   requester: Requester,
-): Promise<{ versions: DraftVersion[]; remarks: string[] }> {
+): Promise<{ versions: ContinuedVersion[]; remarks: string[] }> {
   const found = version === undefined ? present : await shownVersions.find(client, requester.user, version);
   const shown = kind === 'draft' ? found : unedited(found.base);
   const start = found === present ? shown.cib : withStatus(shown.cib, present.base.child('status'));

@@ -1,0 +1,69 @@
+/** The forms of the web UI, on a CIB file. */
+import t, { type Test } from 'tap';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
+import { openCib } from '../../../lib/clients/cib/open.js';
+import { withClient } from '../../../lib/clients/with-client.js';
+import { applyChange, plan } from '../../../web/change/plan.js';
+import { Previews } from '../../../web/change/previews.js';
+import type { EditRequest, ValueEdit } from '../../../web/change/request.js';
+import { configured } from '../../../web/queries/configured.js';
+import { cibWith } from '../../harness/cib.js';
+import { NOW } from '../../harness/histories.js';
+import { bench } from '../../shell/harness.js';
+
+const CONFIGURATION = [
+  'property stonith-enabled=false',
+  'rsc_template base ocf:test:A meta priority=1 op monitor interval=15s timeout=30s',
+  'primitive heir @base',
+  'primitive own ocf:test:A params x=1 passwd="lrm://" password=plain op monitor interval=10s op start timeout=20s',
+];
+const planner = { previews: new Previews(), now: () => NOW, mayGrant: true };
+
+function edit(path: string, value?: string): ValueEdit {
+  const [object = '', scope = '', name = ''] = path.split('.');
+  return { object, scope, name, value };
+}
+
+async function setUp(t: Test) {
+  const directory = t.testdir();
+  t.intercept(process, 'env', { value: { ...process.env, CIB_shadow_dir: directory } });
+  const options = { force: true, settings: [['core.ignore_missing_metadata', 'yes'] as const] };
+  const shell = bench(directory, { cib: cibWith({}), now: NOW, options });
+  await shell.run('cd /configure', ...CONFIGURATION, 'commit');
+  const onPage = <T>(use: (client: LiveClient) => Promise<T>): Promise<T> =>
+    withClient(openCib({ CIB_file: `${directory}/cib.xml` }, 'test') as Promise<LiveClient>, use);
+  const { version } = await onPage((client) => configured(client, 'own'));
+  const preview = (request: Partial<EditRequest>) =>
+    onPage((client) => plan(client, { kind: 'commands', lines: [], version, ...request }, planner));
+  return { shell, onPage, version, preview };
+}
+
+const TIMEOUT = edit('heir.monitor.timeout', '45s');
+const PRIORITY = edit('own.meta.priority', '2');
+
+for (const [theirs, mine, kept] of [
+  ['own.x 3', { values: [edit('own.params.x', '2'), PRIORITY] }, ['crm configure set own.meta.priority 2']],
+  ['own.x 3', { lines: ['resource update own x=2 --force'] }, []],
+  ['own.x 3', { lines: ['resource update own x=2 y=2 --force'] }, []],
+  [
+    'base.monitor.interval 17s',
+    { values: [PRIORITY, TIMEOUT, edit('heir.monitor.on-fail', 'block')] },
+    ['crm configure set own.meta.priority 2'],
+  ],
+] as const)
+  t.test(`a preview omits the commands that would overwrite ${theirs}`, async (t) => {
+    const { shell, onPage, version, preview } = await setUp(t);
+    await shell.run(`set ${theirs}`, 'commit');
+    const { conflicts = [], commands } = await preview(mine);
+    t.equal(conflicts.length, 1);
+    const choose = (side: string) => ({
+      ...mine,
+      choices: Object.fromEntries(conflicts.map(({ key }) => [key, side])),
+    });
+    t.same((await preview(choose('mine'))).commands, commands);
+    const taken = await preview(choose('theirs'));
+    t.same([taken.problem, taken.commands], [undefined, kept]);
+    const request = { kind: 'commands', lines: [], version, ...choose('theirs') } as const;
+    const applied = await onPage((client) => applyChange(client, request, { ...taken, force: true }, planner));
+    t.type(applied.revision, 'string');
+  });
