@@ -193,9 +193,13 @@ const xmlIdOf = (element: Element): string | undefined =>
 const isEmpty = (wrapper: Element): boolean =>
   wrapper.children.length === 0 && wrapper.attributeNames().every((name) => name === 'id');
 
-/** Whether a wrapper was added only to contain children. It is dropped if they are all discarded. */
+/** Whether a wrapper exists only to contain children. It is dropped if the merge leaves it none. */
 const wasOnlyForContent = ({ base, mine, theirs }: Unit): boolean =>
-  !base && [mine, theirs].every((side) => side?.children.length !== 0);
+  (!base || isPlainOperations(base.node)) && [mine, theirs].every((side) => side?.children.length !== 0);
+
+/** Without an id, nothing can refer to the list. crm syntax cannot express an empty one. */
+const isPlainOperations = (node: Node): boolean =>
+  node.kind === 'element' && node.name === 'operations' && node.id === undefined;
 
 const isRecipient = ({ appearance: { node } }: Unit): boolean => node.kind === 'element' && node.name === 'recipient';
 

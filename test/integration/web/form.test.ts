@@ -3,10 +3,12 @@ import t, { type Test } from 'tap';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { openCib } from '../../../lib/clients/cib/open.js';
 import { withClient } from '../../../lib/clients/with-client.js';
-import { applyChange, plan } from '../../../web/change/plan.js';
+import { applyChange, plan, stage } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
 import type { EditRequest, ValueEdit } from '../../../web/change/request.js';
+import { discardShadow, UserShadow } from '../../../web/change/shadow.js';
 import { configured } from '../../../web/queries/configured.js';
+import { draftSummary } from '../../../web/queries/draft.js';
 import { cibWith } from '../../harness/cib.js';
 import { NOW } from '../../harness/histories.js';
 import { bench } from '../../shell/harness.js';
@@ -67,3 +69,27 @@ for (const [theirs, mine, kept] of [
     const applied = await onPage((client) => applyChange(client, request, { ...taken, force: true }, planner));
     t.type(applied.revision, 'string');
   });
+
+t.test('dropping a step leaves no empty list of operations', async (t) => {
+  const { onPage } = await setUp(t);
+  const drafts = [
+    [edit('own.stop.timeout', '9s'), edit('own.monitor'), edit('own.start')],
+    [TIMEOUT, edit('heir.start.timeout', '9s'), edit('heir.monitor')],
+    [TIMEOUT, edit('heir.monitor'), edit('heir.start.timeout', '9s'), edit('heir.start')],
+    [TIMEOUT, edit('heir.start.timeout', '9s'), edit('heir.monitor.on-fail', 'block')],
+  ];
+  for (const values of drafts)
+    for (const at of values.keys()) {
+      await discardShadow(undefined);
+      await onPage(async (client) => {
+        await stage(client, { lines: [], values }, planner);
+        const { steps = [] } = await draftSummary(client, undefined, NOW);
+        await (await UserShadow.open(client, undefined)).drop(steps[at]?.id ?? '', planner);
+        const { edits } = await (await UserShadow.open(client, undefined)).merged();
+        t.notOk(
+          edits.cib.some(({ name, children }) => name === 'operations' && children.length === 0),
+          `${JSON.stringify(values)} without ${at}`,
+        );
+      }).catch((error: Error) => t.match(error.message, /depends on it/));
+    }
+});
