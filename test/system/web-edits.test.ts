@@ -124,6 +124,13 @@ t.test('edits', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) =>
     t.notMatch(await shown('site'), 'passwd');
   });
 
+  await t.test('a secret has no field, and names the command that changes it', async (t) => {
+    await must('crm --force resource secret site set passwd Hunter23');
+    await settings('site');
+    await panel.getByText('crm resource secret site set passwd').waitFor();
+    t.equal(await field('passwd').count(), 0);
+  });
+
   await t.test('a value of the wrong type is an error', async () => {
     await settings('queue');
     await panel.getByText('More parameters').click();

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { HIDDEN, SECRET_NAMES } from '../../cib/options/secrets.js';
+import { HIDDEN, SECRET, SECRET_NAMES } from '../../cib/options/secrets.js';
 import type { AgentDescription, ParameterDescription } from '../queries/agents.js';
 import { MIN_SEARCHED, matchesSearch, ParameterSearch } from './parameter-search.js';
 import { get } from './request.js';
@@ -45,6 +45,8 @@ export function fieldsOf(
 interface Props {
   readonly parameters: readonly ParameterDescription[];
   readonly values: Readonly<Record<string, string>>;
+  /** The id of the resource that has these values. */
+  readonly resource?: string;
   readonly noun?: string;
   /** The user may only read them. */
   readonly isReadOnly?: boolean;
@@ -53,7 +55,7 @@ interface Props {
 const FIELD_PREFIX = 'parameter.';
 
 /** A field for each parameter. Optional parameters are collapsed unless they are set. */
-export function ParameterFields({ parameters, values, noun = 'parameters', isReadOnly = false }: Props) {
+export function ParameterFields({ parameters, values, resource = '', noun = 'parameters', isReadOnly = false }: Props) {
   const isSet = ({ name }: ParameterDescription): boolean => Object.hasOwn(values, name);
   const isProminent = (each: ParameterDescription): boolean => isSet(each) || each.required || each.suggested === true;
   const shown = parameters.filter(isReadOnly ? isSet : isProminent);
@@ -69,11 +71,15 @@ export function ParameterFields({ parameters, values, noun = 'parameters', isRea
       {isReadOnly && shown.length === 0 && <p class="soft">None are set.</p>}
       {shown.map((parameter) => (
         <div key={parameter.name} hidden={!isFound(parameter)}>
-          <Field
-            parameter={parameter}
-            value={isSet(parameter) ? values[parameter.name] : undefined}
-            isReadOnly={isReadOnly}
-          />
+          {values[parameter.name] === SECRET ? (
+            <ClusterSecret resource={resource} name={parameter.name} />
+          ) : (
+            <Field
+              parameter={parameter}
+              value={isSet(parameter) ? values[parameter.name] : undefined}
+              isReadOnly={isReadOnly}
+            />
+          )}
         </div>
       ))}
       {collapsed.length > 0 && (
@@ -91,6 +97,14 @@ export function ParameterFields({ parameters, values, noun = 'parameters', isRea
     </>
   );
 }
+
+/** It has no field, because `set` would put the new value into the CIB. */
+const ClusterSecret = ({ resource, name }: { readonly resource: string; readonly name: string }) => (
+  <p>
+    {name} <span class="soft">is a secret, stored outside the CIB. To change it, run on a node:</span>{' '}
+    <code>{`crm resource secret ${resource} set ${name}`}</code>
+  </p>
+);
 
 interface FieldProps {
   readonly parameter: ParameterDescription;

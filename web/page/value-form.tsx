@@ -55,7 +55,13 @@ export function ValueForm({ noun, fieldsFor, children, ...latest }: Props) {
       onInput={({ currentTarget }) => editsIn(currentTarget, shown).length > 0 && setEdited(shown)}
       onSubmit={submit}
     >
-      <ParameterFields parameters={fieldsFor(values)} values={values} noun={noun} isReadOnly={isReadOnly} />
+      <ParameterFields
+        parameters={fieldsFor(values)}
+        values={values}
+        resource={shown.object}
+        noun={noun}
+        isReadOnly={isReadOnly}
+      />
       {!isReadOnly && (
         <div class="actions">
           <button type="submit">Preview changes</button>

@@ -1,4 +1,4 @@
-import { maskedValue } from '../../cib/options/secrets.js';
+import { maskedValue, SECRET } from '../../cib/options/secrets.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { agentText } from '../../cib/view/agent.js';
 import { clusterOptions, resourceView, type SetKind, sectionIn, settingsOf } from '../../cib/view/view.js';
@@ -40,8 +40,11 @@ export interface ConfiguredProperties {
   readonly values: Values;
 }
 
+/** The placeholder of a secret reveals nothing, and tells the form that the value is stored elsewhere. */
 const masked = (pairs: Iterable<readonly [name: string, value: string]>): Values =>
-  Object.fromEntries([...pairs].map(([name, value]) => [name, maskedValue(name, value, configuredSecrets())]));
+  Object.fromEntries(
+    [...pairs].map(([name, value]) => [name, value === SECRET ? value : maskedValue(name, value, configuredSecrets())]),
+  );
 
 function operationOf(op: Element, all: readonly Element[], primitive: Element): ConfiguredOperation {
   const { id = '', name = '', ...options } = masked(op.attributes());

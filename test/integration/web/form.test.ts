@@ -93,3 +93,9 @@ t.test('dropping a step leaves no empty list of operations', async (t) => {
       }).catch((error: Error) => t.match(error.message, /depends on it/));
     }
 });
+
+t.test("a secret's placeholder is not masked like a password", async (t) => {
+  const { onPage } = await setUp(t);
+  const { parameters } = await onPage((client) => configured(client, 'own'));
+  t.same(parameters, { x: '1', passwd: 'lrm://', password: '******' });
+});
