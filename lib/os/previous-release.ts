@@ -35,3 +35,6 @@ export const isPortablePattern = (source: string): boolean =>
 export const SECRETS_VERSION = 5;
 
 export const isBeforeSecrets = (version: number): boolean => version < SECRETS_VERSION;
+
+/** The states in the web UI's view of a cluster that runs 0.8.0, and their present names. */
+export const RENAMED_SERVICE_STATES = { busy: 'changing', stopped: 'down', off: 'stopped' } as const;
