@@ -151,6 +151,7 @@ t.test('edits', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) =>
     await press('Add to draft');
     await stage('resource delete reports');
     await stage('resource meta queue priority=3');
+    t.equal(await page.getByLabel(/^pcs command/).inputValue(), '', 'the staged command has left its field');
     await button(bar, 'Changes (5)').click();
     t.notMatch(await bar.innerText(), '_rsc_set_');
     await photograph('steps');

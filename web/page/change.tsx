@@ -61,7 +61,12 @@ export function ChangeDialog({ request: proposed, close }: Props) {
   useEffect(() => dialog.current?.showModal(), []);
   return (
     <dialog ref={dialog} class="change" onClose={() => close()}>
-      <Preview key={JSON.stringify(request)} request={request} close={close} replace={setRequest} />
+      <Preview
+        key={JSON.stringify(request)}
+        request={request}
+        close={close}
+        replace={(next) => setRequest({ ...next, onAccepted: () => proposed.onAccepted?.() })}
+      />
     </dialog>
   );
 }

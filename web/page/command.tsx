@@ -1,11 +1,11 @@
 import { Terminal } from 'lucide-preact';
-import { useEffect, useRef } from 'preact/hooks';
-import { useCommands } from './change.js';
+import { useContext, useEffect, useRef } from 'preact/hooks';
+import { Changes } from './change.js';
 import { useMay } from './rights.js';
 
 /** Previews a typed `pcs` command. The `:` key focuses it. The page's other keys are handled here too. */
 export function CommandBar() {
-  const run = useCommands();
+  const propose = useContext(Changes);
   // Even a command that only prints needs pcsd's permission to write.
   const isOffered = useMay()('draft');
   const input = useRef<HTMLInputElement>(null);
@@ -28,8 +28,14 @@ export function CommandBar() {
   }, []);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    const line = (input.current?.value ?? '').trim().replace(/^pcs\s+/, '');
-    if (line !== '') run(line);
+    const form = event.currentTarget as HTMLFormElement;
+    const typed = input.current?.value ?? '';
+    const line = typed.trim().replace(/^pcs\s+/, '');
+    // The user may have typed the next command while this one was running.
+    const onAccepted = (): void => {
+      if (input.current?.value === typed) form.reset();
+    };
+    if (line !== '') propose({ kind: 'commands', lines: [line], onAccepted });
     input.current?.select();
   };
   if (!isOffered) return null;
