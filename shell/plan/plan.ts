@@ -9,6 +9,7 @@ import {
   type ObjectChange,
   type ObjectKind,
   objectKey,
+  objectLabel,
 } from '../../lib/editing/objects.js';
 import { Diff, secretChangeText } from '../../lib/editing/transaction.js';
 import { list, maybe, object, oneOf, text, type ValueOf } from '../../lib/shape/shape.js';
@@ -177,7 +178,7 @@ export function planText(changes: readonly PlannedChange[], { state, id: heading
   return changes
     .flatMap(({ change, kind, id, name = id, renamedFrom, lines }) => {
       if (change !== 'update') return lines.map((line) => colored(line.replace('\t', '    ')));
-      const title = `~ ${kind} ${name}${renamedFrom === undefined ? '' : ` (renamed from ${renamedFrom})`}`;
+      const title = `~ ${objectLabel(kind, name)}${renamedFrom === undefined ? '' : ` (renamed from ${renamedFrom})`}`;
       const ids = new Set([id, renamedFrom]);
       return [heading(title), ...withoutNames(lines, kind, ids).map((line) => colored(`    ${line}`))];
     })

@@ -14,7 +14,7 @@ import {
   revisionOf,
   unheldVersionsAround,
 } from '../../lib/editing/journal.js';
-import { reportedChanges } from '../../lib/editing/objects.js';
+import { objectLabel, reportedChanges } from '../../lib/editing/objects.js';
 import { planOfPast } from '../../shell/plan/plan.js';
 import { diffLinesOf } from '../change/review.js';
 
@@ -82,7 +82,9 @@ function withItsStop(journal: Journal, change: JournalChange): JournalChange {
 const VERBS = { create: 'created', update: 'changed', delete: 'deleted' } as const;
 
 function objectTexts(objects: NonNullable<JournalChange['objects']>): string[] {
-  const texts = objects.slice(0, MAX_IDS).map(({ change, kind, id }) => `${VERBS[change]} ${kind.name} ${id}`);
+  const texts = objects
+    .slice(0, MAX_IDS)
+    .map(({ change, kind, id }) => `${VERBS[change]} ${objectLabel(kind.name, id)}`);
   return objects.length > MAX_IDS ? [...texts, `and ${objects.length - MAX_IDS} more`] : texts;
 }
 

@@ -192,7 +192,11 @@ export function enclosingObject(part: Element): ConfiguredObject | undefined {
 
 /** An object as messages name it: `primitive vip`, `node alpha`. */
 export const objectName = ({ kind, id, element }: ConfiguredObject): string =>
-  `${kind.name} ${element.get('uname') ?? id}`;
+  objectLabel(kind.name, element.get('uname') ?? id);
+
+/** The fencing topology has its type as its id. */
+export const objectLabel = (kind: string, name: string): string =>
+  kind === FENCING_TOPOLOGY.name ? kind : `${kind} ${name}`;
 
 export const noSuchObject = (id: string): CibError =>
   new CibError('ENXIO', `object ${id} does not exist`, { object: id });

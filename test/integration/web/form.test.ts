@@ -99,3 +99,16 @@ t.test("a secret's placeholder is not masked like a password", async (t) => {
   const { parameters } = await onPage((client) => configured(client, 'own'));
   t.same(parameters, { x: '1', passwd: 'lrm://', password: '******' });
 });
+
+t.test('the diff of fencing levels names their type once', async (t) => {
+  const { shell, preview } = await setUp(t);
+  await shell.run('primitive power stonith:fence_x', 'fencing_topology n1: power', 'commit');
+  const { changes } = await preview({ lines: ['stonith level add 2 n1 power --force'], version: undefined });
+  t.equal(changes[0], '~ fencing_topology');
+});
+
+t.test('emptying an inherited value is refused with advice that fits a form', async (t) => {
+  const { preview } = await setUp(t);
+  const { problem } = await preview({ values: [edit('heir.meta.priority')] });
+  t.equal(problem, 'heir.meta.priority comes from base: remove it there, or set another value to override it');
+});

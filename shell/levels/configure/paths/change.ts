@@ -56,7 +56,7 @@ export function removal(workspace: Workspace, place: ValuePlace): ValueChange | 
   const path = pathOf(workspace, place);
   const inherited = (source: typeof element): CibError => {
     const from = enclosingObject(source)?.id;
-    return new CibError('EINVAL', `${path} comes from ${from}: unset it there, or override it with \`set\``);
+    return new CibError('EINVAL', `${path} comes from ${from}: remove it there, or set another value to override it`);
   };
   const change = { ...place, value: undefined };
   if (operation?.parent === null) return undefined;
