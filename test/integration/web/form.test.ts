@@ -1,0 +1,114 @@
+/** The forms of the web UI, on a CIB file. */
+import t, { type Test } from 'tap';
+import type { LiveClient } from '../../../lib/clients/cib/client.js';
+import { openCib } from '../../../lib/clients/cib/open.js';
+import { withClient } from '../../../lib/clients/with-client.js';
+import { applyChange, plan, stage } from '../../../web/change/plan.js';
+import { Previews } from '../../../web/change/previews.js';
+import type { EditRequest, ValueEdit } from '../../../web/change/request.js';
+import { discardShadow, UserShadow } from '../../../web/change/shadow.js';
+import { configured } from '../../../web/queries/configured.js';
+import { draftSummary } from '../../../web/queries/draft.js';
+import { cibWith } from '../../harness/cib.js';
+import { NOW } from '../../harness/histories.js';
+import { bench } from '../../shell/harness.js';
+
+const CONFIGURATION = [
+  'property stonith-enabled=false',
+  'rsc_template base ocf:test:A meta priority=1 op monitor interval=15s timeout=30s',
+  'primitive heir @base',
+  'primitive own ocf:test:A params x=1 passwd="lrm://" password=plain op monitor interval=10s op start timeout=20s',
+];
+const planner = { previews: new Previews(), now: () => NOW, mayGrant: true };
+
+function edit(path: string, value?: string): ValueEdit {
+  const [object = '', scope = '', name = ''] = path.split('.');
+  return { object, scope, name, value };
+}
+
+async function setUp(t: Test) {
+  const directory = t.testdir();
+  t.intercept(process, 'env', { value: { ...process.env, CIB_shadow_dir: directory } });
+  const options = { force: true, settings: [['core.ignore_missing_metadata', 'yes'] as const] };
+  const shell = bench(directory, { cib: cibWith({}), now: NOW, options });
+  await shell.run('cd /configure', ...CONFIGURATION, 'commit');
+  const onPage = <T>(use: (client: LiveClient) => Promise<T>): Promise<T> =>
+    withClient(openCib({ CIB_file: `${directory}/cib.xml` }, 'test') as Promise<LiveClient>, use);
+  const { version } = await onPage((client) => configured(client, 'own'));
+  const preview = (request: Partial<EditRequest>) =>
+    onPage((client) => plan(client, { kind: 'commands', lines: [], version, ...request }, planner));
+  return { shell, onPage, version, preview };
+}
+
+const TIMEOUT = edit('heir.monitor.timeout', '45s');
+const PRIORITY = edit('own.meta.priority', '2');
+
+for (const [theirs, mine, kept] of [
+  ['own.x 3', { values: [edit('own.params.x', '2'), PRIORITY] }, ['crm configure set own.meta.priority 2']],
+  ['own.x 3', { lines: ['resource update own x=2 --force'] }, []],
+  ['own.x 3', { lines: ['resource update own x=2 y=2 --force'] }, []],
+  [
+    'base.monitor.interval 17s',
+    { values: [PRIORITY, TIMEOUT, edit('heir.monitor.on-fail', 'block')] },
+    ['crm configure set own.meta.priority 2'],
+  ],
+] as const)
+  t.test(`a preview omits the commands that would overwrite ${theirs}`, async (t) => {
+    const { shell, onPage, version, preview } = await setUp(t);
+    await shell.run(`set ${theirs}`, 'commit');
+    const { conflicts = [], commands } = await preview(mine);
+    t.equal(conflicts.length, 1);
+    const choose = (side: string) => ({
+      ...mine,
+      choices: Object.fromEntries(conflicts.map(({ key }) => [key, side])),
+    });
+    t.same((await preview(choose('mine'))).commands, commands);
+    const taken = await preview(choose('theirs'));
+    t.same([taken.problem, taken.commands], [undefined, kept]);
+    const request = { kind: 'commands', lines: [], version, ...choose('theirs') } as const;
+    const applied = await onPage((client) => applyChange(client, request, { ...taken, force: true }, planner));
+    t.type(applied.revision, 'string');
+  });
+
+t.test('dropping a step leaves no empty list of operations', async (t) => {
+  const { onPage } = await setUp(t);
+  const drafts = [
+    [edit('own.stop.timeout', '9s'), edit('own.monitor'), edit('own.start')],
+    [TIMEOUT, edit('heir.start.timeout', '9s'), edit('heir.monitor')],
+    [TIMEOUT, edit('heir.monitor'), edit('heir.start.timeout', '9s'), edit('heir.start')],
+    [TIMEOUT, edit('heir.start.timeout', '9s'), edit('heir.monitor.on-fail', 'block')],
+  ];
+  for (const values of drafts)
+    for (const at of values.keys()) {
+      await discardShadow(undefined);
+      await onPage(async (client) => {
+        await stage(client, { lines: [], values }, planner);
+        const { steps = [] } = await draftSummary(client, undefined, NOW);
+        await (await UserShadow.open(client, undefined)).drop(steps[at]?.id ?? '', planner);
+        const { edits } = await (await UserShadow.open(client, undefined)).merged();
+        t.notOk(
+          edits.cib.some(({ name, children }) => name === 'operations' && children.length === 0),
+          `${JSON.stringify(values)} without ${at}`,
+        );
+      }).catch((error: Error) => t.match(error.message, /depends on it/));
+    }
+});
+
+t.test("a secret's placeholder is not masked like a password", async (t) => {
+  const { onPage } = await setUp(t);
+  const { parameters } = await onPage((client) => configured(client, 'own'));
+  t.same(parameters, { x: '1', passwd: 'lrm://', password: '******' });
+});
+
+t.test('the diff of fencing levels names their type once', async (t) => {
+  const { shell, preview } = await setUp(t);
+  await shell.run('primitive power stonith:fence_x', 'fencing_topology n1: power', 'commit');
+  const { changes } = await preview({ lines: ['stonith level add 2 n1 power --force'], version: undefined });
+  t.equal(changes[0], '~ fencing_topology');
+});
+
+t.test('emptying an inherited value is refused with advice that fits a form', async (t) => {
+  const { preview } = await setUp(t);
+  const { problem } = await preview({ values: [edit('heir.meta.priority')] });
+  t.equal(problem, 'heir.meta.priority comes from base: remove it there, or set another value to override it');
+});
