@@ -15,6 +15,7 @@ import { mayRunOnGuest } from '../actions/fence-order.js';
 import { activates, interrupts } from './deferral.js';
 import { changesPrimitive, Flow } from './flow.js';
 import { forcedActions } from './forced.js';
+import { dependenciesOnLostRole } from './lost-roles.js';
 import { recordOwedRestarts } from './owed-restarts.js';
 import { isMarker, isWithin, type Reach, reachAfter } from './reach.js';
 import { colocatedOn, tiedTo, type WholeGraph } from './ties.js';
@@ -65,24 +66,25 @@ function waitingActions(whole: WholeGraph, operations: readonly OperationInFligh
   const hold = (actions: readonly Action[], operation: OperationInFlight): void => {
     for (const action of actions) if (flow.has(action) && !waiting.has(action)) waiting.set(action, operation);
   };
-  const holdAfter = (first: Action, where: Reach, operation: OperationInFlight): void => {
-    for (const next of flow.after(first)) {
-      const reach =
-        waiting.has(next) || !needs(next, first, whole) ? undefined : reachAfter(first, where, next, forced);
-      if (!reach) continue;
-      if (reach === 'everywhere' || (!isMarker(next) && isWithin(next, reach))) hold([next], operation);
-      else if (isMarker(next)) {
-        const known = partly.get(next);
-        const nodes = new Set([...(known ?? []), ...reach]);
-        partly.set(next, nodes);
-        if (nodes.size !== known?.size) holdAfter(next, nodes, operation);
-      }
+  const holdNext = (first: Action, where: Reach, next: Action, operation: OperationInFlight): void => {
+    const reach = waiting.has(next) || !needs(next, first, whole) ? undefined : reachAfter(first, where, next, forced);
+    if (!reach) return;
+    if (reach === 'everywhere' || (!isMarker(next) && isWithin(next, reach))) hold([next], operation);
+    else if (isMarker(next)) {
+      const known = partly.get(next);
+      const nodes = new Set([...(known ?? []), ...reach]);
+      partly.set(next, nodes);
+      if (nodes.size !== known?.size) holdAfter(next, nodes, operation);
     }
+  };
+  const holdAfter = (first: Action, where: Reach, operation: OperationInFlight): void => {
+    for (const next of flow.after(first)) holdNext(first, where, next, operation);
   };
   for (const action of flow.actions) if (action.begun) hold([action], action.begun);
   for (const operation of operations) {
     const held = tiedTo(operation, whole).filter((action) => !reportsFencing(action, flow));
     hold(held, operation);
+    for (const [first, where, next] of dependenciesOnLostRole(operation)) holdNext(first, where, next, operation);
   }
   for (const [action, operation] of waiting) {
     holdAfter(action, 'everywhere', operation);

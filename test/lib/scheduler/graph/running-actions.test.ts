@@ -143,6 +143,49 @@ t.test('the dependants of a group or clone in maintenance mode wait for its runn
   }
 });
 
+t.test('nothing starts on the role that an unmanaged resource is losing', async (t) => {
+  const modes: Readonly<Record<string, readonly [Settings, Partial<Small>]>> = {
+    maintenance: [{ maintenance: 'true' }, {}],
+    'is-managed': [{ 'is-managed': 'false' }, {}],
+    'node maintenance': [{}, { transient: { n1: { maintenance: 'true' } } }],
+  };
+  for (const [mode, [settings, more]] of Object.entries(modes)) {
+    const single = { ...settings, 'clone-max': 1 };
+    const primary = { ...single, promotable: 'true' };
+    const promote = 'first-action="promote" then-action="start"';
+    for (const [kind, base, constraints, state] of [
+      ['primitive', dummy('a', meta('a', settings)), order('a', 'b'), 'stopping'],
+      ['group', group('g', ['a'], settings), order('g', 'b'), 'stopping'],
+      ['clone', clone('a', single), order('a-c', 'b'), 'stopping'],
+      ['cloned group', clone('a', single, group('g', ['a'])), order('a-c', 'b'), 'stopping'],
+      ['clone-min', clone('a', { ...single, 'clone-min': 1 }), order('a-c', 'b'), 'stopping'],
+      ['primary', clone('a', primary), order('a-c', 'b', promote), 'demoting'],
+      ['notifying primary', clone('a', { ...primary, notify: 'true' }), order('a-c', 'b', promote), 'demoting'],
+    ] as const) {
+      const small = { resources: base + dummy('b') + dummy('c'), constraints, ...more };
+      const begun = (states: Readonly<Record<string, string>>): string[] =>
+        begins(small, { 'a n1': state, ...states }).map((name) => name.replace(/ n\d$/, ''));
+      t.same(begun({}), ['start c'], `${mode}, ${kind}`);
+      t.same(begun({ 'b n2': 'started' }), ['start c'], `${mode}, ${kind}: no restart`);
+    }
+  }
+});
+
+t.test('the stop of an unmanaged instance disturbs no dependant on another node', async (t) => {
+  const transient = { n3: { maintenance: 'true' } };
+  const states = { ...everywhere('a'), 'a n3': 'stopping', 'b n1': 'started' };
+  const constraints = order('a-c', 'b-c') + colocation('b-c', 'a-c');
+  const interleaved = { resources: clone('a') + clone('b', { interleave: 'true' }), constraints, transient };
+  t.same(begins(interleaved, states), ['start b n2']);
+  const whole = { ...interleaved, resources: clone('a') + clone('b') };
+  t.same(begins(whole, { ...states, 'b n2': 'started' }), [], 'without interleave');
+  const colocated = order('a-c', 'b') + colocation('b', 'a-c');
+  const failing = { resources: clone('a') + dummy('b'), constraints: colocated, transient };
+  t.same(begins(failing, { ...states, 'b n1': 'failed' }), ['start b n1', 'stop b n1'], 'nor its recovery');
+  const notifying = plan({ resources: clone('a', { notify: 'true' }), transient }, states);
+  t.same(actionsOf(notifying, /notify/), [], 'no start is announced');
+});
+
 const STORAGE = {
   resources: clone('dlm', { interleave: 'true' }) + clone('fs', { interleave: 'true' }),
   constraints: order('dlm-c', 'fs-c') + colocation('fs-c', 'dlm-c'),
