@@ -143,7 +143,9 @@ async function applyEdits(
   // The shell may have edited a draft since its preview.
   const shadow = request.kind === 'draft' ? await UserShadow.open(client, planner.user) : undefined;
   const matchesPreview =
-    !shadow && previewed !== undefined && digestOf(previewed.commands) === digestOf(commandsOf(request));
+    !shadow &&
+    previewed !== undefined &&
+    digestOf(previewed.requested ?? previewed.commands) === digestOf(commandsOf(request));
   const draft = matchesPreview ? previewed : await draftOf(client, request, planner, shadow);
   if (!planner.mayGrant) refuseAclChanges(draft.edits);
   const reviewed = await review(client, draft, planner);
@@ -234,6 +236,7 @@ async function draftOf(
   const accepted = versions.filter(({ isRejected }) => !isRejected);
   return {
     commands: isEmptyEdit(request) ? commandsOf(request, user) : accepted.flatMap(({ origin }) => commandsFor(origin)),
+    requested: commandsOf(request, user),
     remarks,
     objections: [...(await blockedMoves(client, edits, now())), ...(await mistypedValues(edits))],
     edits,

@@ -4,6 +4,8 @@ import { packed, unpacked } from './packed.js';
 /** A request, as edits of the configuration that it was previewed on. */
 export interface PreviewedEdits {
   readonly commands: readonly string[];
+  /** Includes the commands that a choice has rejected. */
+  readonly requested?: readonly string[];
   /** The commands' output and warnings. */
   readonly remarks: readonly string[];
   /** Why the commands would miss their goal. Like errors of the verification, these need the user's consent. */

@@ -66,6 +66,7 @@ for (const [theirs, mine, kept] of [
     const taken = await preview(choose('theirs'));
     t.same([taken.problem, taken.commands], [undefined, kept]);
     const request = { kind: 'commands', lines: [], version, ...choose('theirs') } as const;
+    await shell.run('property batch-limit=7', 'commit');
     const applied = await onPage((client) => applyChange(client, request, { ...taken, force: true }, planner));
     t.type(applied.revision, 'string');
   });
@@ -92,6 +93,22 @@ t.test('dropping a step leaves no empty list of operations', async (t) => {
         );
       }).catch((error: Error) => t.match(error.message, /depends on it/));
     }
+});
+
+t.test("a written override outlasts the drop of a change of the template's operation", async (t) => {
+  const { onPage } = await setUp(t);
+  await onPage(async (client) => {
+    await stage(client, { lines: [], values: [edit('base.monitor.timeout', '40s')] }, planner);
+    await stage(client, { lines: ['resource op add heir monitor interval=5s'] }, planner);
+    const { steps = [] } = await draftSummary(client, undefined, NOW);
+    await (await UserShadow.open(client, undefined)).drop(steps[0]?.id ?? '', planner);
+    const { cib } = (await (await UserShadow.open(client, undefined)).merged()).edits;
+    const monitors = [...cib.walk()].filter((op) => op.get('name') === 'monitor');
+    t.same(
+      monitors.map((op) => `${op.get('interval')} ${op.get('timeout')}`),
+      ['15s 30s', '5s undefined', '10s undefined'],
+    );
+  });
 });
 
 t.test("a secret's placeholder is not masked like a password", async (t) => {
