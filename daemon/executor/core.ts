@@ -11,9 +11,11 @@ import {
 import { Heap } from '../../lib/os/heap.js';
 import { invariant } from '../../lib/os/invariant.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
+import { type Mark, Marked } from './marks.js';
 import { Rounds } from './rounds.js';
 import { isStarting, StartedResources } from './started.js';
 import { concerns, hasLastingEffect, reportsStopped, type Survivor, Survivors } from './survivors.js';
+import { UncertainResources } from './uncertain.js';
 
 /** How one run of an agent ended. */
 export interface RunResult {
@@ -66,7 +68,7 @@ export type CoreEffect =
   | { readonly kind: 'kill'; readonly run: number }
   | { readonly kind: 'kill-survivor'; readonly survivor: Survivor }
   /** Keep this for the next executor. */
-  | { readonly kind: 'started'; readonly resource: string; readonly isStarted: boolean }
+  | { readonly kind: 'mark'; readonly mark: Mark; readonly resource: string; readonly isSet: boolean }
   | ({ readonly kind: 'queued' } & QueuedAction)
   | { readonly kind: 'answer'; readonly request: number; readonly found: boolean }
   /** A failure within `max-fail-ignore`, the `count`-th in a row. */
@@ -149,12 +151,16 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
   private lastRun = 0;
   private effects: CoreEffect[] = [];
   private readonly started: StartedResources;
+  private readonly uncertain: UncertainResources;
 
-  /** @param started the resources that earlier executors of this boot have left running */
-  constructor(started: Iterable<string> = []) {
-    this.started = new StartedResources(started, (resource, isStarted) =>
-      this.effects.push({ kind: 'started', resource, isStarted }),
-    );
+  /** @param earlier the resources that earlier executors of this boot have marked */
+  constructor(earlier?: (mark: Mark) => Iterable<string> | undefined) {
+    const marked = (mark: Mark): Marked =>
+      new Marked(earlier?.(mark) ?? [], (resource, isSet) =>
+        this.effects.push({ kind: 'mark', mark, resource, isSet }),
+      );
+    this.started = new StartedResources(marked('started'));
+    this.uncertain = new UncertainResources(marked('uncertain'));
   }
 
   agentOf(resource: string): AgentReference | undefined {
@@ -226,7 +232,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       case 'survivor-found':
         this.survivors.add(event.survivor, now);
         this.noteInterrupted(event.survivor.action);
-        if (isStarting(event.survivor.action)) this.started.set(event.survivor.action.resource, true);
+        if (isStarting(event.survivor.action)) this.started.marked.set(event.survivor.action.resource, true);
         return;
       case 'survivor-exited':
         this.survivors.remove(event.survivor);
@@ -258,7 +264,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
         return;
       }
       case 'forget':
-        if (event.isStopped) this.started.set(event.resource, false);
+        if (event.isStopped) this.started.marked.set(event.resource, false);
         this.forget(event.resource, now);
         return;
       case 'gone':
@@ -380,7 +386,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       this.interrupted.delete(resource.id);
     const { startedAt, endedAt } = event;
     const adjusted = this.started.note(call.action, this.survivors.adjustResult(call.action, event.outcome));
-    const outcome = this.resultToReport(call, adjusted, now);
+    const outcome = this.resultToReport(call, this.uncertain.note(call.action, adjusted), now);
     if (outcome) {
       if (call.ranAt === 0) call.changedAt = startedAt;
       else if (outcome.exitStatus !== call.exitStatus) call.changedAt = endedAt;

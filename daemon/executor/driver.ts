@@ -13,8 +13,8 @@ import { endText, type ProgramEnd } from '../../lib/os/processes/program.js';
 import type { Clock } from '../../lib/os/time/clock.js';
 import { type CoreEffect, type CoreEvent, ExecutorCore } from './core.js';
 import type { ActionJournal } from './journal.js';
+import type { MarkFiles } from './mark-files.js';
 import { withSecrets } from './secrets.js';
-import type { StartedFiles } from './started-files.js';
 import type { Survivor } from './survivors.js';
 
 export interface SurvivingAgent extends Survivor {
@@ -49,7 +49,7 @@ export interface DriverOptions {
   readonly log: Log;
   /** The journal in which `agents` record their actions. */
   readonly journal?: ActionJournal;
-  readonly started?: StartedFiles;
+  readonly marks?: MarkFiles;
   readonly secrets?: SecretSource | undefined;
 }
 
@@ -82,7 +82,7 @@ export class ExecutorDriver implements DaemonService {
   private lastAlert = 0;
 
   constructor(private readonly options: DriverOptions) {
-    this.core = new ExecutorCore(options.started?.open());
+    this.core = new ExecutorCore((mark) => options.marks?.open(mark));
     this.machine = runMachine(this.core, options.clock, (effect) => this.perform(effect));
     const { journal } = options;
     if (!journal) return;
@@ -275,8 +275,8 @@ export class ExecutorDriver implements DaemonService {
       case 'kill-survivor':
         this.killSurvivor(effect.survivor);
         return;
-      case 'started':
-        this.options.started?.set(effect.resource, effect.isStarted);
+      case 'mark':
+        this.options.marks?.set(effect.mark, effect.resource, effect.isSet);
         return;
       case 'queued':
         this.broadcast(effect);

@@ -21,9 +21,9 @@ import { agentEnvironment, hostAgents } from './agents.js';
 import { ExecutorDriver } from './driver.js';
 import { FenceDevices } from './fencing.js';
 import { ActionJournal, localJournalHost } from './journal.js';
+import { MarkFiles } from './mark-files.js';
 import { RemoteService, serveRemote } from './remote.js';
 import { RemoteNodes } from './remote-nodes.js';
-import { StartedFiles } from './started-files.js';
 import { SystemdUnits } from './systemd.js';
 import { disklessSbd } from './watchdog/settings.js';
 
@@ -127,7 +127,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
     const env = agentEnvironment(process.env, logFile, name);
     const host = localJournalHost(env);
     const journal = new ActionJournal(`${directory}/actions`, host, log);
-    const started = new StartedFiles(`${directory}/started`, host, log);
+    const marks = new MarkFiles(directory, host, log);
     const copy = CopyStore.of(env);
     const standIns = copy && new (await import('./stand-ins.js')).StandInAgents(copy, env, { devices, nodes });
     const agents = standIns ?? hostAgents(env, { devices, units, nodes }, journal, log);
@@ -137,7 +137,7 @@ const run = (name: string, args: readonly string[], open: Serve): Promise<number
       clock: nodeClock(env),
       log,
       journal,
-      started,
+      marks,
       secrets,
     });
     const close = await open(settings, driver, directory);

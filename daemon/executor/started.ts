@@ -11,13 +11,14 @@ import { isTrue } from '../../cib/options/boolean.js';
 import { SECRETS_FAILURE } from '../../cib/options/secrets.js';
 import { isRemoteNode, type ResourceAction } from '../../lib/clients/executor/executor.js';
 import type { RunResult } from './core.js';
+import type { Marked } from './marks.js';
 
 const ACTIVE: readonly number[] = [Exit.ok, Exit.runningPromoted, Exit.failedPromoted];
 
 export const isStarting = ({ action }: ResourceAction): boolean => action === 'start' || action === 'migrate_from';
 
 /** Whether a result shows that the resource may be active, or is stopped; undefined if it shows neither. */
-function showsActive(request: ResourceAction, { status, exitStatus }: RunResult): boolean | undefined {
+export function showsActive(request: ResourceAction, { status, exitStatus }: RunResult): boolean | undefined {
   if (isStarting(request)) return isRejection(exitStatus, Execution[status]) ? undefined : true;
   if (status !== 'done') return undefined;
   if (request.action === 'stop') return exitStatus === Exit.ok ? false : undefined;
@@ -28,25 +29,12 @@ function showsActive(request: ResourceAction, { status, exitStatus }: RunResult)
 
 /** The resources that this boot of the node has started or found running, and has not seen stopped since. */
 export class StartedResources {
-  private readonly ids: Set<string>;
   /** The resources whose last start or probe has found no agent, or lacked a secret. */
   private readonly neverRun = new Set<string>();
   /** Those whose last probe has lacked a secret before the import. Another stack may have started them. */
   private readonly unseen = new Set<string>();
 
-  constructor(
-    known: Iterable<string>,
-    private readonly onChange: (resource: string, isStarted: boolean) => void,
-  ) {
-    this.ids = new Set(known);
-  }
-
-  set(resource: string, isStarted: boolean): void {
-    if (this.ids.has(resource) === isStarted) return;
-    if (isStarted) this.ids.add(resource);
-    else this.ids.delete(resource);
-    this.onChange(resource, isStarted);
-  }
+  constructor(readonly marked: Marked) {}
 
   /** @returns the result, corrected if the agent could not tell whether the resource runs */
   note(request: ResourceAction, outcome: RunResult): RunResult {
@@ -65,13 +53,13 @@ export class StartedResources {
       action === 'stop' &&
       (isMissing || (lacksSecret && !isUnseen)) &&
       this.neverRun.has(resource) &&
-      !this.ids.has(resource)
+      !this.marked.has(resource)
     )
       return { ...outcome, status: 'done', exitStatus: Exit.ok, exitReason: '' };
     const isActive = showsActive(request, outcome);
-    if (isActive !== undefined) this.set(resource, isActive);
+    if (isActive !== undefined) this.marked.set(resource, isActive);
     const isBlind =
       isProbe(action, interval) && (lacksSecret || isMasked(outcome.exitStatus, Execution[outcome.status]));
-    return isBlind && this.ids.has(resource) ? { ...outcome, mayBeActive: true } : outcome;
+    return isBlind && this.marked.has(resource) ? { ...outcome, mayBeActive: true } : outcome;
   }
 }

@@ -3,8 +3,8 @@ import { CibError } from '../../cib/result/error.js';
 import { type Agents, ExecutorDriver } from '../../daemon/executor/driver.js';
 import { FenceDevices } from '../../daemon/executor/fencing.js';
 import { ActionJournal } from '../../daemon/executor/journal.js';
+import { MarkFiles } from '../../daemon/executor/mark-files.js';
 import { RemoteNodes, type RemoteNodesOptions } from '../../daemon/executor/remote-nodes.js';
-import { StartedFiles } from '../../daemon/executor/started-files.js';
 import { SystemdUnits } from '../../daemon/executor/systemd.js';
 import type { Execution, RunningOperation } from '../../lib/agents/execute.js';
 import type { SecretSource, SecretValues } from '../../lib/agents/secret-source.js';
@@ -367,12 +367,12 @@ export function executorDriver(
   // A reboot empties the run directory, so the boot needs no name.
   const system = reality.tableOf(node).add(host);
   const journal = new ActionJournal('/run/actions', { system, boot: '', findAgents: () => [] }, log);
-  const started = new StartedFiles('/run/started', { system, boot: '' }, log);
+  const marks = new MarkFiles('/run', { system, boot: '' }, log);
   const units = unitsOf(node, host, reality, (type) => driver.recheck(['systemd'], type));
   const devices = openFencer && new FenceDevices(host.clock, openFencer, () => driver.recheck(['stonith']));
   const builtIn = { nodes, units, devices };
   const agents = new SimulatedAgents(node, host, random, reality, (...run) => world.fault(...run), journal, builtIn);
-  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log, journal, started, secrets });
+  const driver: ExecutorDriver = new ExecutorDriver({ agents, clock: host.clock, log, journal, marks, secrets });
   driver.track = (action, start) => {
     reality.onRun(node, action);
     return start();

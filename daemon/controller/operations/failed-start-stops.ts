@@ -22,8 +22,6 @@ const findsNothing = ({ request, status, exitStatus }: ActionResult): boolean =>
 export class FailedStartStops {
   /** By the transition key, which all steps of a stop share. */
   private readonly attempts = new Map<string, Attempt>();
-  /** The resources that were blocked because stop and probe had both failed. A cleanup does not change this. */
-  private readonly uncertain = new Set<string>();
 
   /** The stop with this transition key has begun with the new parameters. */
   begin(fallback: ResourceAction): void {
@@ -31,25 +29,6 @@ export class FailedStartStops {
   }
 
   next(result: ActionResult): NextStep {
-    const step = this.stepAfter(result);
-    return 'result' in step ? { result: this.withUncertainty(step.result) } : step;
-  }
-
-  /** Until the agent has shown the resource's state, a stop that fails again renews the block. */
-  private withUncertainty(result: ActionResult): ActionResult {
-    const { request, status, exitStatus } = result;
-    const { resource, action } = request;
-    if (status === 'notConnected' || status === 'cancelled') return result;
-    if (action === 'stop' && !(status === 'done' && exitStatus === Exit.ok)) {
-      if (result.mayBeActive) this.uncertain.add(resource);
-      return this.uncertain.has(resource) ? { ...result, mayBeActive: true } : result;
-    }
-    if (action === 'stop' || action === 'start' || findsActive(result) || findsNothing(result))
-      this.uncertain.delete(resource);
-    return result;
-  }
-
-  private stepAfter(result: ActionResult): NextStep {
     const { request, status, exitStatus } = result;
     const attempt = this.attempts.get(request.userData);
     if (!attempt) return { result };
@@ -62,7 +41,7 @@ export class FailedStartStops {
       return { execute: { ...request, action: 'monitor', startDelay: 0 } };
     }
     if (findsNothing(result) || isRejection(exitStatus, Execution[status])) return { execute: fallback };
-    // A probe that fails too cannot tell a typo from a service that hangs.
+    // A probe that fails too cannot tell a typo from a service that hangs. The executor marks any later failed stop.
     return { result: findsActive(result) ? failure : { ...failure, mayBeActive: true } };
   }
 }

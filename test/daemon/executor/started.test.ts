@@ -1,7 +1,8 @@
 import t from 'tap';
 import type { RunResult } from '../../../daemon/executor/core.js';
+import { MarkFiles } from '../../../daemon/executor/mark-files.js';
+import { Marked } from '../../../daemon/executor/marks.js';
 import { StartedResources } from '../../../daemon/executor/started.js';
-import { StartedFiles } from '../../../daemon/executor/started-files.js';
 import { Host } from '../../simulator/host.js';
 import { ProcessTable } from '../../simulator/process-table.js';
 import { Timeline } from '../../simulator/timeline.js';
@@ -9,7 +10,7 @@ import { Timeline } from '../../simulator/timeline.js';
 type Step = readonly [action: string, exitStatus: number, status?: RunResult['status']];
 
 function lastResult(steps: readonly Step[], standard = 'ocf'): RunResult | undefined {
-  const started = new StartedResources([], () => {});
+  const started = new StartedResources(new Marked([], () => {}));
   const agent = { standard, provider: 'test', type: 'db' };
   const request = { resource: 'db', agent, interval: 0, timeout: 0, startDelay: 0, parameters: {}, userData: '' };
   const results = steps.map(([action, exitStatus, status = 'done']) =>
@@ -55,13 +56,13 @@ t.test('a probe that the agent rejects is marked only if the resource may still 
 
 t.test('the records last for one boot', async (t) => {
   const system = new ProcessTable().add(new Host(new Timeline()));
-  const filesOf = (boot: string) => new StartedFiles('/run/started', { system, boot }, (_, text) => t.fail(text));
+  const filesOf = (boot: string) => new MarkFiles('/run', { system, boot }, (_, text) => t.fail(text));
   const first = filesOf('one');
-  t.same(first.open(), []);
-  for (const id of ['db:0', '../web', 'ip']) first.set(id, true);
-  first.set('ip', false);
-  t.same(filesOf('one').open(), ['db:0', '../web']);
-  t.same(filesOf('two').open(), []);
+  t.same(first.open('started'), []);
+  for (const id of ['db:0', '../web', 'ip']) first.set('started', id, true);
+  first.set('started', 'ip', false);
+  t.same(filesOf('one').open('started'), ['db:0', '../web']);
+  t.same(filesOf('two').open('started'), []);
   t.same(system.files.list('/run/started'), []);
 });
 
@@ -76,7 +77,7 @@ t.test('a start whose agent was missing has left nothing to stop', async (t) => 
 
 t.test('a stop that fails without its secret', async (t) => {
   const stopAfter = (status: RunResult['status'], parameters = {}): string => {
-    const started = new StartedResources([], () => {});
+    const started = new StartedResources(new Marked([], () => {}));
     const agent = { standard: 'ocf', provider: 'test', type: 'db' };
     const request = { resource: 'db', agent, interval: 0, timeout: 0, startDelay: 0, parameters, userData: '' };
     const result = { exitStatus: 1, exitReason: 'Unable to load CIB secrets', output: '' };

@@ -99,6 +99,27 @@ const typo = (stop: number, monitor: number): Scenario => ({
   },
 });
 
+/** @param retries each makes the cluster probe and stop the blocked resource again */
+const blockedByTypo = (...retries: ((run: Run, home: Member) => void)[]): Scenario => ({
+  features,
+  async play(run) {
+    const { site } = run;
+    const home = await failAfterChange(run, { stop: Exit.error, monitor: Exit.error });
+    for (const retry of [() => {}, ...retries]) {
+      retry(run, site.nodelist.find(({ name }) => name === home) as Member);
+      assert.doesNotMatch(await logOf(run, OBSERVATION_MS), /Requesting fencing/);
+      assert.deepEqual(site.reality.places('x'), [home]);
+      assert.match(await statusOf(run), new RegExp(`x is blocked, and may still run on ${home}`));
+    }
+    site.fault = () => false;
+    answer(site, () => undefined);
+    void cleanUp(site);
+    await run.pass(20_000);
+    assert.doesNotMatch(await statusOf(run), /is blocked/);
+    assert.equal(site.reality.places('x').length, 1);
+  },
+});
+
 export const UNCERTAIN_STOPS: Readonly<Record<string, Scenario>> = {
   'a started resource is blocked if its probe reports "not installed"': blockedAfter(Exit.notInstalled, ({ site }) =>
     refresh(site, 'x'),
@@ -155,25 +176,16 @@ export const UNCERTAIN_STOPS: Readonly<Record<string, Scenario>> = {
   },
   'a typo that the stop and the probe reject fences no node': typo(Exit.invalidParameter, Exit.invalidParameter),
   'a typo that fails the stop fences no node if the probe finds nothing': typo(Exit.error, Exit.notRunning),
-  'a resource is blocked if its stop and its probe both fail with the new parameters': {
-    features,
-    async play(run) {
-      const { site } = run;
-      const home = await failAfterChange(run, { stop: Exit.error, monitor: Exit.error });
-      for (const retry of [() => {}, () => cleanUp(site), () => refresh(site, 'x')]) {
-        void retry();
-        assert.doesNotMatch(await logOf(run, OBSERVATION_MS), /Requesting fencing/);
-        assert.deepEqual(site.reality.places('x'), [home]);
-        assert.match(await statusOf(run), new RegExp(`x is blocked, and may still run on ${home}`));
-      }
-      site.fault = () => false;
-      answer(site, () => undefined);
-      void cleanUp(site);
-      await run.pass(20_000);
-      assert.doesNotMatch(await statusOf(run), /is blocked/);
-      assert.equal(site.reality.places('x').length, 1);
-    },
-  },
+  'a resource is blocked if its stop and its probe both fail with the new parameters': blockedByTypo(
+    ({ site }) => void cleanUp(site),
+    ({ site }) => refresh(site, 'x'),
+  ),
+  'the block of a failed stop outlives the controller': blockedByTypo(({ faults }, home) =>
+    faults.kill(home, 'controller', 0),
+  ),
+  'the block of a failed stop outlives the executor': blockedByTypo(({ faults }, home) =>
+    faults.kill(home, 'executor', 0),
+  ),
   'a failed stop gets a node fenced again once a probe has ended the block': {
     features,
     async play(run) {
