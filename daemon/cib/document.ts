@@ -241,6 +241,7 @@ export class LiveDocument {
   private pong(): Element {
     const pong = new Element('pong', { crm_feature_set: FEATURE_SET });
     for (const name of ['admin_epoch', 'epoch', 'num_updates']) pong.set(name, this.cib.root.get(name) ?? '0');
+    if (this.rank.lineage.quorateEpoch !== undefined) pong.set('provisional', 'true');
     return pong;
   }
 

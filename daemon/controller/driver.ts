@@ -359,7 +359,9 @@ export class ControllerDriver implements DaemonService {
       this.background(
         this.attempt("read this node's standby attribute", async () => {
           const pairs = await findElements(cib, attributePath(membership.self.id, 'standby'), true);
-          post({ kind: 'standby-read', stamp: effect.stamp, values: pairs.map((pair) => pair.get('value') ?? '') });
+          const values = pairs.map((pair) => pair.get('value') ?? '');
+          const isProvisional = (await cib.call({ operation: 'ping' })).output?.has('provisional') === true;
+          post({ kind: 'standby-read', stamp: effect.stamp, values, isProvisional });
         }),
       );
   }

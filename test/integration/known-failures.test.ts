@@ -21,12 +21,6 @@ const KNOWN_FAILURES: readonly KnownFailure[] = [
     failure: /b is still down, but is not tied to the notify of db/,
     row: 'its stopped members wait too',
   },
-  {
-    test: 'simulator/stack',
-    seed: 1340105686,
-    failure: /fence starts on node1, which began in standby/,
-    row: 'the merge can drop the standby',
-  },
 ];
 
 const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'limits-reference.md'), 'utf8');

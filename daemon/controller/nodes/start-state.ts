@@ -19,7 +19,13 @@ export type StartStateEffect =
 
 export type StartStateEvent =
   | { readonly kind: 'standby-written'; readonly stamp: number; readonly error: CibError | undefined }
-  | { readonly kind: 'standby-read'; readonly stamp: number; readonly values: readonly string[] };
+  | ({ readonly kind: 'standby-read'; readonly stamp: number } & Reading);
+
+interface Reading {
+  readonly values: readonly string[];
+  /** A merge could still drop the CIB's latest changes. */
+  readonly isProvisional: boolean;
+}
 
 interface StartStateHost {
   readonly emit: Emit;
@@ -42,8 +48,8 @@ export function standbyFor(state: string | undefined, node: string, log: Log): s
 
 /**
  * Puts this node in standby or online, once per start (`PCMK_node_start_state`, `pacemakerd --standby`). A merge can
- * drop a write, so every join repeats it until a majority has stored it or an operator has changed it. If the CIB
- * refuses the write, as it does without quorum, the DC assumes the value.
+ * drop a write, so every join repeats it until it is final with a majority or an operator has changed it. If the
+ * CIB refuses the write, as it does without quorum, the DC assumes the value.
  */
 export class StartState {
   /** The local CIB has the value. */
@@ -55,6 +61,8 @@ export class StartState {
   private stamp = 0;
   private writes = 0;
   private hadMajority = false;
+  /** A majority has stored the last write. */
+  private awaitsFinality = false;
   private retryAt = 0;
   private lastError: string | undefined;
 
@@ -65,7 +73,8 @@ export class StartState {
   ) {}
 
   get deadline(): number | undefined {
-    return this.isAssumed && this.writes === 0 && this.host.isQuorate() ? this.retryAt : undefined;
+    const mustWrite = this.isAssumed && this.writes === 0 && this.host.isQuorate();
+    return mustWrite || this.awaitsFinality ? this.retryAt : undefined;
   }
 
   private get unstored(): string | undefined {
@@ -77,6 +86,7 @@ export class StartState {
     if (value === undefined) return;
     this.writes++;
     this.hadMajority = host.hasMajority;
+    this.awaitsFinality = false;
     host.emit({ kind: 'write-standby', stamp: ++this.stamp, request: setStandby(host.self, value) });
   }
 
@@ -98,6 +108,7 @@ export class StartState {
     if (isMerge) {
       this.stamp++;
       this.isStored = false;
+      this.awaitsFinality = false;
       this.known = undefined;
     }
     this.read();
@@ -106,12 +117,12 @@ export class StartState {
   handle(event: StartStateEvent): void {
     if (event.kind === 'standby-written') this.writes--;
     if (event.stamp !== this.stamp || this.value === undefined) return;
-    if (event.kind === 'standby-read') this.handleValues(event.values);
+    if (event.kind === 'standby-read') this.handleReading(event);
     else if (event.error) this.handleError(event.error);
-    else if (this.hadMajority && this.host.hasMajority) this.finish();
     else {
       this.stamp++;
       this.isStored = true;
+      this.awaitsFinality = this.hadMajority && this.host.hasMajority;
       this.read();
     }
   }
@@ -122,19 +133,23 @@ export class StartState {
       this.isAssumed = false;
       this.host.emit({ kind: 'send', message: { kind: 'rejoin' } });
     }
-    if (this.host.now >= (this.deadline ?? Infinity)) this.write();
+    if (this.host.now < (this.deadline ?? Infinity)) return;
+    if (this.awaitsFinality) this.read();
+    else this.write();
   }
 
   private read(): void {
+    if (this.awaitsFinality) this.retryAt = this.host.now + RETRY_INTERVAL_MS;
     this.host.emit({ kind: 'read-standby', stamp: this.stamp });
   }
 
   /** A write can take effect and still fail, if quorum is lost meanwhile. Any other change is an operator's. */
-  private handleValues(values: readonly string[]): void {
+  private handleReading({ values, isProvisional }: Reading): void {
     const hasChanged = values.length > 0 && this.known !== undefined && this.known !== values.join();
     this.known = values.join();
     if (values.length > 0 && values.every((value) => isTrue(value) === isTrue(this.value))) this.isStored = true;
     else if (this.isStored || hasChanged) this.finish();
+    if (this.awaitsFinality && !isProvisional) this.finish();
   }
 
   private handleError({ code, message }: CibError): void {
@@ -147,6 +162,7 @@ export class StartState {
 
   private finish(): void {
     this.value = undefined;
+    this.awaitsFinality = false;
     this.host.emit({ kind: 'mark-started' });
   }
 }

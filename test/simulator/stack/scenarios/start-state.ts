@@ -98,6 +98,49 @@ export const START_STATE: Readonly<Record<string, Scenario>> = {
       assert.equal(await standbyOn(run, node), 'on');
     },
   },
+  'a merge does not drop a start state that a majority has written provisionally': {
+    async play(run) {
+      const { site } = run;
+      const node = await prepare(run, 'standby');
+      const [first, last] = site.nodelist.filter((other) => other !== node) as [Member, Member];
+      await stop(run, first);
+      site.boot(first, false);
+      await run.pass(30_000);
+      void site.change(site.machines.get(last.id), parameter('b', 2));
+      await run.pass(5000);
+      await stop(run, last);
+      site.powerOff(first.name);
+      site.switchFaults.failing = 1;
+      for (const each of [node, first]) site.boot(each);
+      await run.pass(30_000);
+      assert.equal(await standbyOn(run, node), 'on');
+      site.bootAll();
+      await run.pass(30_000);
+      site.bootAll();
+      await merge(run);
+      assert.equal(await standbyOn(run, node), 'on');
+    },
+  },
+  'without fencing, a merge does not drop a start state that one of two nodes has written': {
+    features: { nodes: 2, fencing: 'none' },
+    async play(run) {
+      const { site } = run;
+      const [other, node] = site.nodelist as [Member, Member];
+      run.releasesNodes = false;
+      await stop(run, node);
+      for (let value = 1; value <= 9; value++) void site.change(site.machines.get(other.id), parameter('b', value));
+      await run.pass(5000);
+      await stop(run, other);
+      site.settings.set(node.name, { PCMK_node_start_state: 'standby' });
+      site.boot(node);
+      site.boot(other, false);
+      await run.pass(30_000);
+      assert.equal(await standbyOn(run, node), 'on');
+      site.bootAll();
+      await merge(run);
+      assert.equal(await standbyOn(run, node), 'on');
+    },
+  },
   'a node joins in standby although no disk stores that': {
     async play(run) {
       const { site } = run;
