@@ -104,6 +104,13 @@ export function withoutHolds(cib: Element, isChosen: (pair: Element) => boolean,
   return copy;
 }
 
+/** What a command says when it prints a configuration without its holds, so that the text is safe to load later. */
+export function omittedHoldsText(cib: Element): string | undefined {
+  const ids = new Set(holdsIn(cib).flatMap((pair) => (isHeld(pair) && pair.parent?.parent?.id) || []));
+  if (ids.size === 0) return undefined;
+  return `the temporary stop of ${[...ids].join(', ')} is not shown: it belongs to a restart, deletion or rename`;
+}
+
 /** The ids of the pairs and bans that hold resources. */
 export const holdIds = (cib: Element): (string | undefined)[] =>
   [...holdsIn(cib), ...holdingBans(cib)].map(({ id }) => id);

@@ -1,7 +1,5 @@
 import { statSync } from 'node:fs';
-import { isTemporary, withoutHolds } from '../../../cib/merge/holds.js';
 import { fromFileError } from '../../../cib/result/error.js';
-import { Workspace } from '../../../lib/editing/workspace.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { text as textShape } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
@@ -9,7 +7,7 @@ import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { SELECTOR } from './selection.js';
-import { shownText } from './show.js';
+import { shownText, withHoldsReleased } from './show.js';
 
 export const SAVE = command({
   name: 'save',
@@ -55,14 +53,6 @@ export const SAVE = command({
   },
   output: textShape('The file contents'),
 });
-
-/** Omit the temporary stops set by a restart or removal, which loading the file would make permanent. */
-function withHoldsReleased(workspace: Workspace): Workspace {
-  const cib = withoutHolds(workspace.cib, isTemporary);
-  if (cib === workspace.cib) return workspace;
-  if (!workspace.isChanged) return new Workspace(cib);
-  return Workspace.resumed(withoutHolds(workspace.base, isTemporary), cib, [...workspace.changed]);
-}
 
 /** Confirm overwriting only at the interactive prompt, so that a script on a terminal does not block. */
 async function mayWrite(session: Session, file: string): Promise<boolean> {

@@ -1,9 +1,10 @@
+import { isTemporary, omittedHoldsText, withoutHolds } from '../../../cib/merge/holds.js';
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import { resourcesOf } from '../../../cib/references/constraints.js';
 import { resourceView, sectionEntries } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { type ConfiguredObject, inDisplayOrder, objectKey, valuesOf } from '../../../lib/editing/objects.js';
-import type { Workspace } from '../../../lib/editing/workspace.js';
+import { Workspace } from '../../../lib/editing/workspace.js';
 import { list, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
@@ -57,6 +58,14 @@ const flatText = (values: readonly FlatValue[], paint: Paint): string =>
 
 const flatElements = ({ values }: FlatConfiguration): Element[] =>
   values.map((value) => new Element('value', { ...value }));
+
+/** Omit the temporary stops set by a restart or removal, which loading the text would make permanent. */
+export function withHoldsReleased(workspace: Workspace): Workspace {
+  const cib = withoutHolds(workspace.cib, isTemporary);
+  if (cib === workspace.cib) return workspace;
+  if (!workspace.isChanged) return new Workspace(cib);
+  return Workspace.resumed(withoutHolds(workspace.base, isTemporary), cib, [...workspace.changed]);
+}
 
 /** The printer, and the selected objects in the user's preferred order. */
 async function selection(session: Session, workspace: Workspace, selectors: readonly string[], secret?: RegExp) {
@@ -122,9 +131,12 @@ export const SHOW = command({
   printsData: true,
   grammar: many(word(SHOWN)),
   async run(words, session): Promise<{ value: string | DescribedConfiguration | FlatConfiguration }> {
-    const workspace = await session
+    const stored = await session
       .workspace()
       .catch(async (error: unknown) => (await import('./stored.js')).storedConfiguration(session, error));
+    const omitted = omittedHoldsText(stored.cib);
+    if (omitted) session.say('warning', omitted);
+    const workspace = withHoldsReleased(stored);
     const secrets = words.filter((text) => text.startsWith('obscure:')).map((text) => text.slice('obscure:'.length));
     const selectors = withSharedObjects(
       workspace,
@@ -148,7 +160,7 @@ export const SHOW = command({
       return { value: session.answer ? { values } : flatText(values, session.console.paint) };
     }
     if (selectors.join() === 'changed' && session.isOnTerminal)
-      return { value: await stagedDiff(session, workspace, secret) };
+      return { value: await stagedDiff(session, stored, secret) };
     if (!session.answer) {
       return { value: await shownText(session, workspace, selectors, session.console.paint, secret) };
     }

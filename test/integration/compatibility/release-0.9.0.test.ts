@@ -9,7 +9,7 @@ import t, { type Test } from 'tap';
 import { DOUBLE_RUN, readDoubleRun } from '../../../cib/document/double-runs.js';
 import { noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { StartedFiles } from '../../../daemon/executor/started-files.js';
+import { MarkFiles } from '../../../daemon/executor/mark-files.js';
 import { Disk } from '../../../daemon/postgresql/keeper/disk.js';
 import { RunFiles } from '../../../daemon/postgresql/run-files.js';
 import { systemFiles } from '../../../lib/os/fs/files.js';
@@ -50,7 +50,7 @@ t.test('a block, a double run, and the objects of a dropped change', async (t) =
 });
 
 t.test('the hold of a bounce is no part of a saved configuration', async (t) => {
-  t.match(await outputOf(t, 'crm configure show db', 'bounce.xml'), 'target-role=STOPPED');
+  t.match(await outputOf(t, 'crm_resource -r db --meta -g target-role', 'bounce.xml'), 'STOPPED');
   const saved = await outputOf(t, 'crm configure save -', 'bounce.xml');
   t.match(saved, 'primitive db');
   t.notMatch(saved, 'target-role');
@@ -94,7 +94,7 @@ t.test('the resources that a boot has started', async (t) => {
   system.files.makeDirectory('/run/started');
   for (const name of list('started')) system.files.write(`/run/started/${name}`, '');
   const host = { system, boot: 'a2d2d791-9cfa-49ca-9194-a9bbf1d06c0e' };
-  t.same(new StartedFiles('/run/started', host, (_, text) => t.fail(text)).open().sort(), ['blind', 'db']);
+  t.same(new MarkFiles('/run', host, (_, text) => t.fail(text)).open('started').sort(), ['blind', 'db']);
 });
 
 t.test("the PostgreSQL agent's stamps, and the files of its keeper", async (t) => {

@@ -1,3 +1,4 @@
+import { isTemporary, omittedHoldsText, withoutHolds } from '../../../../cib/merge/holds.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import type { PcsCommand, PcsResult } from '../../cli/command.js';
 import type { PcsContext } from '../../cli/context.js';
@@ -35,7 +36,9 @@ export async function configuredResources(
     throw new CommandLineError("using '--show-secrets' is supported only with --output-format=text");
   }
   const workspace = await context.workspace();
-  const all = resourcesData(workspace.cib);
+  const omitted = omittedHoldsText(workspace.cib);
+  if (omitted && kind === 'resource') context.reports.warning(omitted);
+  const all = resourcesData(withoutHolds(workspace.cib, isTemporary));
   for (const { id, container_type } of all.bundles) {
     if (container_type !== null) continue;
     context.reports.warning(

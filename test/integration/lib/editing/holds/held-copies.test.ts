@@ -34,6 +34,22 @@ for (const [save, restore] of [
   t.equal(cluster.running.size, 2, restore);
 }
 
+for (const line of [
+  'crm configure show',
+  'crm configure show xml a',
+  'crm configure show flat',
+  'pcs resource config --output-format=cmd',
+  'pcs resource config --output-format=json',
+  'pcs config',
+])
+  await restarted(async (held) => {
+    const { status, output } = await held.run(line);
+    t.equal(status, 0, line);
+    t.notMatch(output, /STOPPED|held-for/, `${line} omits the holds`);
+    t.match(output, 'Started', 'and has the earlier role');
+    t.match(output, /temporary stop of a, b is not shown/);
+  });
+
 const pushed = await restarted(async (held) => {
   await held.run(`pcs cluster cib ${file}`);
   await held.run(`pcs cluster cib-push ${file} --config`);
