@@ -52,8 +52,15 @@ export const isAddedLeftover = (pair: Element): boolean =>
 
 export const isTemporary = (pair: Element): boolean => isHeld(pair) || isLeftover(pair);
 
-/** Why a command holds resources. After a `bounce`, which is the restart of `crm_resource`, they are placed anew. */
-export type HoldPurpose = 'restart' | 'bounce' | 'removal';
+/** Why a command holds resources. A `cycle` is a restart in place. After a `bounce`, they are placed anew. */
+export type HoldPurpose = 'cycle' | 'bounce' | 'removal';
+
+/**
+ * The token of a restart that the DC ends if its command has died. The `restart` of 0.8.0 is none: it may have kept its
+ * resource stopped for months.
+ */
+export const restartOf = (pair: Element): string | undefined =>
+  isHeld(pair) ? tokenOf(pair)?.match(/^(?:cycle|bounce)-.*/)?.[0] : undefined;
 
 /** Whether the resources that stop for this hold keep their places. */
 export const keepsPlaces = (pair: Element): boolean => isHeld(pair) && tokenOf(pair)?.startsWith('bounce-') === false;
@@ -132,8 +139,8 @@ export function withoutEndedHolds(before: Element, after: Element): Element {
   return withoutHolds(before, ({ id }) => !remaining.has(id));
 }
 
-/** A copy without the holds that have ended since it was made. If they were restored, no command would release them. */
-export function withoutStaleHolds(copy: Element, current: Element, isKept?: (pair: Element) => boolean): Element {
+/** A copy without the holds that have ended since it was made. If they were restored, they would stop their resources. */
+export function withoutStaleHolds(copy: Element, current: Element): Element {
   const activeTokens = new Set(holdsIn(current).map((pair) => (hasPlaces(pair) ? undefined : tokenOf(pair))));
-  return withoutHolds(copy, (pair) => isTemporary(pair) && !activeTokens.has(tokenOf(pair)) && !isKept?.(pair));
+  return withoutHolds(copy, (pair) => isTemporary(pair) && !activeTokens.has(tokenOf(pair)));
 }

@@ -6,8 +6,6 @@ import { parseXml } from '../../cib/xml/parse.js';
 import { withRootAttribute } from '../../cib/xml/root-attribute.js';
 import type { Attributes } from '../../lib/clients/attributes/attributes.js';
 import type { LiveClient, Notification } from '../../lib/clients/cib/client.js';
-import { findElements } from '../../lib/clients/cib/find.js';
-import { attributePath } from '../../lib/clients/cib/start-state.js';
 import { touches } from '../../lib/clients/cib/touches.js';
 import type { Executor } from '../../lib/clients/executor/executor.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
@@ -27,6 +25,8 @@ import { mentionsLegacyAgent, usesLegacyAgent } from './cib/legacy-agents.js';
 import { type OptionHost, OptionReader } from './cib/option-reader.js';
 import { isOverwriting } from './cib/overwritten.js';
 import { CibProgress } from './cib/progress.js';
+import { readStandby } from './cib/read-standby.js';
+import { releaseHolds } from './cib/release-holds.js';
 import { readRequest } from './clients/permission.js';
 import { type RequestResult, resultOf } from './clients/requests.js';
 import { Controller } from './core.js';
@@ -299,28 +299,21 @@ export class ControllerDriver implements DaemonService {
           if (error || effect.id !== undefined) machine.post({ kind: 'written', id: effect.id, error });
         });
         return;
-      case 'dc-write':
-        this.write(effect.request, (error) => machine.post({ kind: 'dc-written', ...ticketOf(effect), error }));
-        return;
       case 'flush':
         this.background(this.flush(effect));
         return;
       case 'call-held':
         host.callHeld?.(host.membership.self.id, effect.nodes);
         return;
-      case 'ping':
-        void Promise.allSettled([this.pingCib(), this.fencer.ping()]).then(() =>
-          machine.post({ kind: 'pinged', ...ticketOf(effect) }),
-        );
-        return;
-      case 'schedule':
-        this.background(this.schedule(ticketOf(effect), effect.assumed));
-        return;
       case 'watch-status':
         this.background(this.watchStatus(effect.isOn));
         return;
+      case 'dc-write':
+      case 'ping':
+      case 'schedule':
       case 'fence':
-        this.background(this.fence(effect));
+      case 'release-holds':
+        this.executeForDc(effect);
         return;
       case 'attributes':
       case 'clear-failures':
@@ -349,6 +342,20 @@ export class ControllerDriver implements DaemonService {
     }
   }
 
+  private executeForDc(effect: Extract<ControllerEffect, Ticket | { kind: 'release-holds' }>): void {
+    const { cib, log } = this.host;
+    const { post } = this.machine;
+    if (effect.kind === 'dc-write')
+      this.write(effect.request, (error) => post({ kind: 'dc-written', ...ticketOf(effect), error }));
+    else if (effect.kind === 'ping')
+      void Promise.allSettled([this.pingCib(), this.fencer.ping()]).then(() =>
+        post({ kind: 'pinged', ...ticketOf(effect) }),
+      );
+    else if (effect.kind === 'schedule') this.background(this.schedule(ticketOf(effect), effect.assumed));
+    else if (effect.kind === 'fence') this.background(this.fence(effect));
+    else this.background(this.attempt('end an abandoned restart', () => releaseHolds(cib, effect.tokens, log)));
+  }
+
   private applyStartState(effect: StartStateEffect): void {
     const { cib, membership, startedMark } = this.host;
     const { post } = this.machine;
@@ -358,10 +365,7 @@ export class ControllerDriver implements DaemonService {
     else
       this.background(
         this.attempt("read this node's standby attribute", async () => {
-          const pairs = await findElements(cib, attributePath(membership.self.id, 'standby'), true);
-          const values = pairs.map((pair) => pair.get('value') ?? '');
-          const isProvisional = (await cib.call({ operation: 'ping' })).output?.has('provisional') === true;
-          post({ kind: 'standby-read', stamp: effect.stamp, values, isProvisional });
+          post({ kind: 'standby-read', stamp: effect.stamp, ...(await readStandby(cib, membership.self.id)) });
         }),
       );
   }

@@ -20,6 +20,7 @@ import { withoutDownNodes } from '../transition/notify-lists.js';
 import { observe } from '../transition/observation.js';
 import { describeOverdue } from '../transition/result.js';
 import { Transitions } from '../transition/transitions.js';
+import { AbandonedRestarts } from './abandoned-restarts.js';
 import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
 import { actionDelay, type Delay } from './delays.js';
@@ -56,6 +57,7 @@ export class Dc {
   private readonly observer: CibObserver;
   private readonly transitionLog: TransitionLog;
   private readonly rechecks = new Rechecks();
+  private readonly restarts = new AbandonedRestarts();
   private readonly notifications = new DeliveredNotifications();
   /**
    * A newly joined controller may win the election. Until it is decided, this DC makes no writes and starts no actions.
@@ -97,6 +99,7 @@ export class Dc {
     const { rechecks, transitions, integration, calculation, heartbeat } = this;
     return earliest(
       rechecks.deadline,
+      this.restarts.deadline,
       heartbeat.deadline,
       transitions.latest?.deadline,
       transitions.checkAfter(this.host.now),
@@ -297,6 +300,8 @@ export class Dc {
       this.abort('Action lost');
     }
     if (this.rechecks.removeDue(now)) this.recalculate('Recheck timer');
+    const tokens = this.restarts.takeDue(now);
+    if (tokens.length > 0) this.host.emit({ kind: 'release-holds', tokens });
     this.heartbeat.tick();
     const silent = integration.tick();
     for (const { name } of silent) log('error', `Node ${name} did not join within join-integration-timeout`);
@@ -342,6 +347,7 @@ export class Dc {
   private becomeIdle(): void {
     this.notifications.clear();
     this.destinations.becameIdle();
+    this.restarts.becameIdle(this.host.now);
     this.host.enter('S_IDLE', 'I_TE_SUCCESS');
   }
 
@@ -403,6 +409,7 @@ export class Dc {
     this.fencing.transitionBegan(graph);
     this.outbox.write(recordDoubleRuns(graph.doubleRuns, host.time()), 'optional');
     this.destinations.transitionBegan(graph);
+    this.restarts.transitionBegan(graph);
     host.emit(this.transitionLog.begin(this.transitions.begin(graph, host.options.limits), inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
     // Only a graph shows those actions. This one may stop a service whose start would then wait for a slot.

@@ -19,9 +19,9 @@ export type StartStateEffect =
 
 export type StartStateEvent =
   | { readonly kind: 'standby-written'; readonly stamp: number; readonly error: CibError | undefined }
-  | ({ readonly kind: 'standby-read'; readonly stamp: number } & Reading);
+  | ({ readonly kind: 'standby-read'; readonly stamp: number } & StandbyReading);
 
-interface Reading {
+export interface StandbyReading {
   readonly values: readonly string[];
   /** A merge could still drop the CIB's latest changes. */
   readonly isProvisional: boolean;
@@ -144,7 +144,7 @@ export class StartState {
   }
 
   /** A write can take effect and still fail, if quorum is lost meanwhile. Any other change is an operator's. */
-  private handleReading({ values, isProvisional }: Reading): void {
+  private handleReading({ values, isProvisional }: StandbyReading): void {
     const hasChanged = values.length > 0 && this.known !== undefined && this.known !== values.join();
     this.known = values.join();
     if (values.length > 0 && values.every((value) => isTrue(value) === isTrue(this.value))) this.isStored = true;

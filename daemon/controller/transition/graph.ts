@@ -28,6 +28,8 @@ export interface TransitionGraph {
   readonly busyNodes: readonly string[];
   /** The running actions of former DCs. The end of one aborts the transition. */
   readonly inherited: readonly InheritedAction[];
+  /** The tokens of the holds of restarts. */
+  readonly restarts: readonly string[];
   readonly doubleRuns: readonly DoubleRun[];
   /** What the status section is to record. Undefined if it needs no change. */
   readonly destinations?: readonly Destination[] | undefined;
@@ -124,6 +126,7 @@ export function readGraph(root: Element): TransitionGraph {
     recheckBy: int(root.get('recheck-by'), 0),
     busyNodes: root.get('busy-nodes')?.split(' ') ?? [],
     inherited: root.elements('inherited').map(readInherited),
+    restarts: root.get('restarts')?.split(' ') ?? [],
     doubleRuns: root.elements(DOUBLE_RUN).map(readDoubleRun),
     destinations: destinationsIn(root),
     synapses: root.elements('synapse').map(readSynapse),

@@ -36,7 +36,7 @@ export interface RestartPlan extends RestartRequest {
   readonly affected: readonly string[];
 }
 
-export const purposeOf = ({ placesAnew }: RestartRequest): HoldPurpose => (placesAnew ? 'bounce' : 'restart');
+export const purposeOf = ({ placesAnew }: RestartRequest): HoldPurpose => (placesAnew ? 'bounce' : 'cycle');
 
 export const primariesOf = (cluster: Cluster, id: string): number => nodesByRole(cluster, id).promoted.length;
 

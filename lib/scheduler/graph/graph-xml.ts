@@ -10,6 +10,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { servesAlone } from '../../../cib/cluster/serving.js';
 import { destinationsXml } from '../../../cib/document/destinations.js';
 import { DOUBLE_RUN } from '../../../cib/document/double-runs.js';
+import { holdsIn, restartOf } from '../../../cib/merge/holds.js';
 import { Element } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesWithMaintenanceChange } from './graph.js';
@@ -34,6 +35,8 @@ export function graphXml(cluster: Cluster, { synapses, destinations }: Graph, tr
   if (cluster.recheckBy > 0) root.set('recheck-by', String(cluster.recheckBy));
   const busyNodes = new Set(cluster.inFlight.flatMap(({ host, changesState }) => (changesState ? host.name : [])));
   if (busyNodes.size > 0) root.set('busy-nodes', [...busyNodes].join(' '));
+  const restarts = new Set(holdsIn(cluster.cib).flatMap((pair) => restartOf(pair) ?? []));
+  if (restarts.size > 0) root.set('restarts', [...restarts].join(' '));
   const limitOf = interlockLimits(cluster);
   const limits = synapses.map(({ action }) => limitOf(action));
   for (const [at, synapse] of synapses.entries()) root.append(synapseXml(cluster, synapse, limits[at]));

@@ -252,7 +252,7 @@ t.test('a surviving agent holds all probes, and after its timeout nothing counts
       const outcome = { status: 'done', exitStatus, exitReason: '', output: '' } as const;
       return core
         .step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 1 }, 9000)
-        .filter(({ kind }) => kind !== 'started');
+        .filter(({ kind }) => kind !== 'mark');
     };
     core.step({ kind: 'survivor-found', survivor }, 0);
     t.same(

@@ -27,7 +27,7 @@ for (const [resource, action, exitStatus, isRepeated] of [
     const end = (run: number) =>
       core
         .step({ kind: 'ended', run, outcome, startedAt: 1, endedAt: 2 }, 8000)
-        .flatMap(({ kind }) => (kind === 'started' ? [] : kind));
+        .flatMap(({ kind }) => (kind === 'mark' ? [] : kind));
     core.step({ kind: 'survivor-found', survivor }, 0);
     core.step({ kind: 'tick' }, 5000);
     core.step({ kind: 'execute', client: 1, call: 1, options: {}, action: actionOf(resource, action) }, 6000);

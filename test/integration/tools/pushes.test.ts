@@ -175,6 +175,16 @@ t.test('diff-against keeps a later change, and refuses one of the same value', a
   t.equal(await priority('db'), '2\n');
 });
 
+t.test('the cluster completes a killed restart, and leaves the configuration as it was', async (t) => {
+  await configure('order o Mandatory: db app');
+  const before = await must('cibadmin -Q -o resources');
+  await must(`mkfifo db.gate; crm resource restart db & exec 3>db.gate; kill -KILL $!; wait $! || true
+    rm db.gate; exec 3>&-; until grep -q 'start app' ${log}; do sleep 0.1; done; crm_resource --wait`);
+  t.same(actions(), ['stop app app db fs', 'stop db db fs', 'start db', 'start app']);
+  t.equal(await must('cibadmin -Q -o resources'), before);
+  t.match(await must('crm cib log'), 'end of an abandoned restart');
+});
+
 t.test('a backup from the middle of a restart stops nothing, and starts nothing that was stopped since', async (t) => {
   await configure();
   const during = await must(`mkfifo db.gate; crm resource restart db & exec 3>db.gate
@@ -183,5 +193,6 @@ t.test('a backup from the middle of a restart stops nothing, and starts nothing 
   const RESTORE = 'cibadmin --replace -o resources --xml-file backup.xml; crm_resource --wait; echo *.state';
   t.match(await must(RESTORE), 'db.state');
   t.notMatch(await must(`crm -w resource stop db; ${RESTORE}`), 'db.state');
+  t.match(await must('crm_resource -r db --meta -g target-role'), 'Stopped', 'by a stop that the DC does not end');
   t.match(await must('crm -w resource start db; echo *.state'), 'db.state');
 });

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { PLAIN } from './features.js';
 import { Run } from './run.js';
+import { ABANDONED_RESTARTS } from './scenarios/abandoned-restarts.js';
 import { AVAILABILITY } from './scenarios/availability.js';
 import { BUILT_IN } from './scenarios/built-in.js';
 import { BUNDLES } from './scenarios/bundles.js';
@@ -59,6 +60,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...TIES,
   ...CARRIED_ACTIONS,
   ...DESTINATIONS,
+  ...ABANDONED_RESTARTS,
   ...LIMITS,
 };
 

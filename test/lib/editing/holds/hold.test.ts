@@ -29,7 +29,7 @@ for (const [statements, id, held] of CASES) {
     const read = () => currentState(client, new Date(0));
     const configuration = async () => (await read()).cib.elements('configuration').map((each) => serialize(each));
     const before = await configuration();
-    const hold = new Hold(client, 'restart');
+    const hold = new Hold(client, 'cycle');
     await hold.apply([id]);
     const disabled = (await read()).cluster.resources
       .flatMap((top) => [...within(top)])
@@ -42,10 +42,10 @@ for (const [statements, id, held] of CASES) {
 
 t.test('a release during the write waits for it, and keeps what was set meanwhile', async (t) => {
   const { run, saved, session } = bench(t.testdir());
-  const early = new Hold(await session.cib(), 'restart');
+  const early = new Hold(await session.cib(), 'cycle');
   await Promise.all([early.apply(['vip']), early.release()]);
   t.notMatch(saved(), 'target-role');
-  const hold = new Hold(await session.cib(), 'restart');
+  const hold = new Hold(await session.cib(), 'cycle');
   await hold.apply(['vip']);
   t.ok(await run('resource meta vip set priority 5'));
   await hold.release();
@@ -59,12 +59,12 @@ const held: Progress = (hold) => hold.apply(['vip']);
 const released: Progress = (hold) => hold.apply(['vip']).then(() => hold.release());
 const deleted: Progress = (hold, run) => hold.apply(['vip']).then(() => run('configure delete vip'));
 
-const INTERRUPTIONS: readonly (readonly ['restart' | 'removal', Progress, ...warnings: string[]])[] = [
+const INTERRUPTIONS: readonly (readonly ['cycle' | 'removal', Progress, ...warnings: string[]])[] = [
   ['removal', held, 'interrupted: nothing was deleted or renamed, and the temporary stop of vip is reverted'],
   ['removal', deleted],
   ['removal', async () => {}],
-  ['restart', held, 'interrupted: the restart is abandoned, and the temporary stop of vip is reverted'],
-  ['restart', released, 'interrupted: the cluster goes on to start vip'],
+  ['cycle', held, 'interrupted: the restart is abandoned, and the temporary stop of vip is reverted'],
+  ['cycle', released, 'interrupted: the cluster goes on to start vip'],
 ];
 
 t.test('an interruption reports once what became of the command', async (t) => {
@@ -86,7 +86,7 @@ t.test('an interruption reports once what became of the command', async (t) => {
 });
 
 t.test('an interruption after the command has ended reports nothing', async (t) => {
-  const hold = new Hold(await bench(t.testdir()).session.cib(), 'restart');
+  const hold = new Hold(await bench(t.testdir()).session.cib(), 'cycle');
   const cleanUps: (() => Promise<void>)[] = [];
   await hold.during({ onInterrupt: (cleanUp) => cleanUps.push(cleanUp), warn: t.fail }, () => hold.apply(['vip']));
   await t.resolves(Promise.all(cleanUps.map((cleanUp) => cleanUp())));
