@@ -40,7 +40,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'cib/acl/passwords.ts',
     'daemon/cib/document.ts',
     'daemon/controller/cib/option-reader.ts',
-    'daemon/controller/driver.ts',
+    'daemon/controller/cib/read-standby.ts',
     'lib/agents/alerts/recipients.ts',
   ],
   [
