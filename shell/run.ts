@@ -1,6 +1,6 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
 import { reasonOfExit } from './answer/reason.js';
-import { EXIT_FAILED_CHANGE, type LineChange, reportingOf, safeguardOf } from './change/options.js';
+import { EXIT_FAILED_CHANGE, failedChange, type LineChange, reportingOf, safeguardOf } from './change/options.js';
 import { redirected } from './console.js';
 import { onlyReports } from './effect.js';
 import { looksLikeOption, OptionScanner } from './grammar/take-options.js';
@@ -104,6 +104,7 @@ export async function answer(
     for (const { level, text } of answer.messages) session.say(level, text);
     return result;
   }
+  answer.isFailedChange = result.isFailedChange === true;
   const compact = session.line > 0 || session.prompter !== undefined;
   // A script goes on after an unstored change, but no document calls it a success.
   const { unstored } = answer;
@@ -120,7 +121,8 @@ export async function concluded(session: Session, action: () => Promise<LineResu
   const change: LineChange = {};
   session.change = change;
   try {
-    const result = await action();
+    const line = await action();
+    const result = !line.ok && change.isAwaited ? failedChange(session, line) : line;
     if (!change.hasCommitted || reportingOf(session) === undefined) return result;
     throwIfInterrupted();
     return await (await import('./change/conclude.js')).conclude(session, result);

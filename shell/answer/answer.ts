@@ -26,6 +26,8 @@ export class AnswerBuilder {
   ran = false;
   /** The line has changed the CIB or the staged edits. Undefined if its command cannot. */
   changed: boolean | undefined;
+  /** The line has written a change that did not work. */
+  isFailedChange = false;
   /** Why a change of this line may still be lost. */
   unstored: string | undefined;
   /** The result is searched for secrets, like the rest of the document. The library's own results are data. */
@@ -56,8 +58,7 @@ export class AnswerBuilder {
   /** A non-zero exit status is not always an error: a plan uses one to signal pending changes. */
   private messageOf(code: number, ok: boolean): string {
     if (this.unstored !== undefined && code === EXIT_FAILED_CHANGE) return 'The change may still be lost';
-    const hasOutcome = this.attachments.some(({ name }) => name === 'outcome');
-    return hasOutcome && code === EXIT_FAILED_CHANGE ? 'The change did not work' : exitCode(ok ? 0 : code).description;
+    return this.isFailedChange ? 'The change did not work' : exitCode(ok ? 0 : code).description;
   }
 
   private errors(): string[] {

@@ -22,28 +22,22 @@ import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
 import { awaitGoals } from '../wait.js';
 import { closeLog, openLog } from './log.js';
-import { EXIT_FAILED_CHANGE, type LineChange, reportingOf } from './options.js';
+import { EXIT_FAILED_CHANGE, failedChange, type LineChange, reportingOf } from './options.js';
 import { followAtPrompt } from './prompt.js';
 import { checksOf, followerContext, paintedLines, showAction, showPlan, showRevision } from './reporting.js';
 
 export async function conclude(session: Session, line: LineResult): Promise<LineResult> {
   const { change } = session;
-  const failed = (status: number): LineResult => ({
-    ...line,
-    ok: false,
-    status,
-    isFailedChange: status === EXIT_FAILED_CHANGE,
-    wasFollowed: reportingOf(session) === 'follow',
-  });
   try {
     // A trial has to end, even if its command failed afterwards.
     const isDue = line.ok || (session.options.rollbackOnFailure && change.written?.version);
     const status = isDue ? await reportOn(session, change) : 0;
-    return status === 0 ? line : failed(status);
+    return status === 0 ? line : failedChange(session, line);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     report(session, error);
-    return failed(change.written?.version && reportingOf(session) !== 'prompt' ? EXIT_FAILED_CHANGE : 1);
+    const isWritten = change.written?.version && reportingOf(session) !== 'prompt';
+    return isWritten ? failedChange(session, line) : { ...line, ok: false, status: 1 };
   }
 }
 

@@ -6,6 +6,7 @@ import type { Safeguards } from '../../lib/editing/transaction.js';
 import type { Written } from '../../lib/outcome/expectation.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
 import type { Effect } from '../effect.js';
+import type { LineResult } from '../run.js';
 import type { Session, ShellOptions } from '../session.js';
 
 export interface LineChange {
@@ -13,6 +14,8 @@ export interface LineChange {
   effect?: Effect;
   /** It has committed to a running cluster, or found nothing left to commit. */
   hasCommitted?: boolean;
+  /** Its command has made the change, and waits for the result itself. If it then fails, so has the change. */
+  isAwaited?: boolean;
   /** Its plan has passed --if-plan and --no-interrupt. */
   isAdmitted?: boolean;
   /** The exit status of its last tool, which explains a failure that has no other cause. */
@@ -41,6 +44,14 @@ export function declare({ change }: Session, objects: readonly Element[]): void 
 
 /** The exit status if a change was written, but did not work. */
 export const EXIT_FAILED_CHANGE = 3;
+
+export const failedChange = (session: Session, line: LineResult): LineResult => ({
+  ...line,
+  ok: false,
+  status: EXIT_FAILED_CHANGE,
+  isFailedChange: true,
+  wasFollowed: reportingOf(session) === 'follow',
+});
 
 export const DEFAULT_TRIAL_MS = 600_000;
 

@@ -20,10 +20,10 @@ export interface RestartRequest {
   /** Restart only the instances on one node, or only demote and promote them. */
   readonly on?: { readonly node: string; readonly method: HoldMethod; readonly promoted: boolean } | undefined;
   /**
-   * Called before each wait with the resources that it concerns.
+   * Called before each wait that follows the first write, with the resources that it concerns.
    * @returns a timeout instead of the waiter's
    */
-  announce?(phase: Phase, affected: readonly string[]): number;
+  announce?(phase: Phase, affected: readonly string[]): number | undefined;
   /** The CIB whose plan was reviewed. On another configuration, the restart fails with `old_data` before it writes. */
   readonly reviewed?: Element | undefined;
 }

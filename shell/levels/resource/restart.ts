@@ -60,7 +60,10 @@ async function restart(session: Session, ids: readonly string[]): Promise<string
     if (session.previews) return;
     if (!problems) session.say('info', `ordering ${ids.join(', ')} to restart`);
     problems = [];
-    const result = await restartResources(client, await waiterOf(session), { ids, reviewed });
+    const announce = (): undefined => {
+      session.change.isAwaited = true;
+    };
+    const result = await restartResources(client, await waiterOf(session), { ids, reviewed, announce });
     for (const text of result.warnings) session.say('warning', text);
     problems = result.problems.map(({ text }) => text);
   };

@@ -56,6 +56,29 @@ for (const suspension of ['maintenance on', 'resource unmanage other', 'node mai
     t.match(await cluster.run('crm resource stop other'), { status: 0, output: /stop of other is deferred/ });
   });
 
+for (const option of ['', '-w ', '--follow '])
+  for (const [line, failing] of [
+    ['resource restart other', 'start other'],
+    ['resource restart other', 'stop other'],
+    ['resource move other n2 --clear', 'start other'],
+  ] as const)
+    t.test(`${option}${line} gives 3 if the ${failing} fails`, async (t) => {
+      const cluster = shop(t);
+      await cluster.run('crm -w configure rsc_defaults resource-stickiness=100');
+      cluster.failing.add(failing);
+      const { status, output } = await cluster.run(`crm -o json ${option}${line}`);
+      t.equal(status, 3);
+      t.match(JSON.parse(output).status, { code: 3, message: 'The change did not work' });
+    });
+
+t.test('a restart gives 3 if its time runs out, and 1 if it is refused', async (t) => {
+  const cluster = shop(t);
+  cluster.seconds.set('start other', 500);
+  t.match(await cluster.run('crm -o core.idle_timeout=30 resource restart other'), { status: 3, output: /within 30/ });
+  t.match(await cluster.run('crm --follow --no-interrupt resource restart db'), { status: 1 });
+  t.match(await cluster.run('crm --follow resource restart nosuch'), { status: 1 });
+});
+
 /** Records that a probe has found `other` on n2 too. */
 function findTwice({ root }: SteppedCluster): void {
   const [first, second] = [...root.walk()].filter(({ name, id }) => name === 'lrm_resource' && id === 'other') as [

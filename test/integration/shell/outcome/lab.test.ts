@@ -37,6 +37,15 @@ t.match(
 );
 const config = async (): Promise<string> => (await sh('crm_resource -r web -g config')).output.trim();
 
+t.test('the failed restart of a stopped resource ends its trial', async (t) => {
+  const create = 'crm -w configure primitive off ocf:own:Server params config=bad meta target-role=Stopped';
+  t.match(await sh(`${create}; crm --rollback-on-failure resource restart off`), {
+    status: 3,
+    output: /off did not start.*The change was rolled back/s,
+  });
+  t.match(await sh('crm -w configure delete off'), { status: 0 });
+});
+
 t.test('a copy keeps its edits after their rollback, and the script ends there', async (t) => {
   const script = 'cib new a\\nconfigure set web.params.config bad\\ncib commit a\\ncib use\\nresource stop web\\n';
   t.match(await sh(`printf '${script}' | crm --rollback-on-failure`), {

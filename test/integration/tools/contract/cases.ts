@@ -161,7 +161,7 @@ const OUTCOMES: readonly Case[] = [
     has: /"Stopped"/,
   },
   { run: 'crm resource restart a; pcs resource restart a', status: 0, actions: `${A_RESTARTS}, ${A_RESTARTS}` },
-  { ...refused('crm resource restart b', /b did not start again/, 'broken b.start'), actions: 'stop b@node2' },
+  { ...failed('crm resource restart b', /b did not start again/, 'broken b.start'), actions: 'stop b@node2' },
   {
     ...refused('pcs resource restart b --wait=3', /Could not complete/, 'gated b.start'),
     actions: 'stop b@node2, start b@node2',
@@ -295,7 +295,7 @@ const during = (first: string, second: string): string => `${first} & appears fa
 /** On Pacemaker, crm_resource is its own, which knows nothing of holds. */
 const OVERLAPS: readonly Case[] = [
   {
-    ...refused(during('crm resource restart a', `${ROLE_OF_A} Stopped`), /another command disabled it/, 'gated a.stop'),
+    ...failed(during('crm resource restart a', `${ROLE_OF_A} Stopped`), /another command disabled it/, 'gated a.stop'),
     actions: A_STOPS,
     has: /"Stopped"/,
   },

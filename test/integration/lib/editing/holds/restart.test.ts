@@ -92,7 +92,7 @@ t.test('a user who may only write target-role can stop a resource during its res
         t.match(await cluster.run(line, { user: 'alice' }), { status: 0 }, line);
     };
     t.match(await cluster.run('crm resource restart a', { step }), {
-      status: 1,
+      status: 3,
       output: /another command disabled it/,
     });
   }
@@ -138,14 +138,14 @@ t.test('an instance that awaits fencing after a failed start is not back', async
     constraints: '<rsc_location id="l" rsc="a" node="n1" score="-INFINITY"/>',
   });
   cluster.failing.add('start a');
-  t.match(await cluster.run('crm resource restart a'), { status: 1, output: /a did not start again/ });
+  t.match(await cluster.run('crm resource restart a'), { status: 3, output: /a did not start again/ });
 });
 
 t.test('the restart of a stopped resource fails if its start does', async (t) => {
   const operations = SLOW.replace('timeout="300s"', 'on-fail="block"');
   const cluster = clusterOf({ resources: primitive('a', meta('a', { 'target-role': 'Stopped' }) + operations) });
   cluster.failing.add('start a');
-  t.match(await cluster.run('crm resource restart a'), { status: 1, output: /a did not start/ });
+  t.match(await cluster.run('crm resource restart a'), { status: 3, output: /a did not start/ });
 });
 
 t.test('a restart succeeds if the start fails on one node and works on the next', async (t) => {
