@@ -25,6 +25,6 @@ export function maintenanceNotices(base: Element, after: Cluster, before: () => 
   if (released.length === 0) return [];
   const services = firstOf(released, MAX_NAMED_SERVICES);
   return [
-    `the state of ${services} was not monitored in maintenance mode. Whatever was stopped meanwhile will be recovered, with its dependants; \`crm resource refresh\` checks first`,
+    `the state of ${services} was not monitored in maintenance mode. Whatever was stopped meanwhile will be recovered, with its dependants; run \`crm resource refresh\` first, unless you have done so since the last change by hand`,
   ];
 }
