@@ -7,13 +7,13 @@ import { CibError } from '../../cib/result/error.js';
 import type { Daemons } from '../command/daemons.js';
 import { overwrittenSince, revisionOf } from '../editing/journal.js';
 import { isMet, started } from '../services/presence.js';
-import { willRun } from '../services/wanted.js';
+import { isHeld, willRun } from '../services/wanted.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../waiting/waiting.js';
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
 import { barredAmong, isExempt, isStoppedOnPurpose, type Outage, outageLines, toRun, unmet } from './outages.js';
 import { type ActionResult, MAX_NAMED, type Outcome, shortened } from './outcome.js';
-import { fencedSince, foundByProbes } from './placement.js';
+import { fencedSince, fences, foundByProbes } from './placement.js';
 import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
 import type { ResultLog } from './result-log.js';
 
@@ -98,7 +98,7 @@ export class Follower {
           expected.worked.has(id) && !willRun(cluster, { id }) && !isStoppedOnPurpose(cluster, toRun(id));
         return (name) => isOwn(name) || isGoingDown(name) || (declared.has(name) && !isMet(cluster, toRun(name)));
       },
-      graceMs: (cluster) => graceOf(judge(expected, log.results, cluster), expected.doomed),
+      graceMs: (cluster) => graceOf(judge(expected, log.results, cluster), expected, cluster),
     };
     try {
       return await this.outcomeAt(await this.wait(ending, timeoutMs));
@@ -142,9 +142,7 @@ export class Follower {
   observe(cluster: Cluster): void {
     this.log.addStatus(cluster.cib);
     const { before, absent, impact } = this.expected;
-    const isRequested = (node: string): boolean =>
-      absent.includes(node) &&
-      impact?.effects.some(({ what, subject }) => subject === node && what.startsWith('Fence')) === true;
+    const isRequested = (node: string): boolean => absent.includes(node) && fences(impact, node);
     for (const node of fencedSince(before, cluster)) if (!isRequested(node)) this.fenced.add(node);
   }
 
@@ -293,9 +291,12 @@ export class Follower {
 
 function graceOf(
   { failures, unrelated, outages, awaitsAgent, deviations, disturbances }: Judgement,
-  doomed: ReadonlySet<string>,
+  { doomed, probed }: Expectation,
+  cluster: Cluster,
 ): number {
-  if (failures.length > 0 || outages.some(({ id }) => doomed.has(id))) return 0;
+  // What a probe has found stopped in maintenance mode stays down, and so do its dependants.
+  const isCertain = ({ id }: Outage): boolean => doomed.has(id) || (probed.size > 0 && isHeld(cluster, id));
+  if (failures.length > 0 || outages.some(isCertain)) return 0;
   if (outages.length > 0 || awaitsAgent) return unrelated.length > 0 ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
   return deviations.length > 0 && disturbances.length === 0 ? REACTION_GRACE_MS : 0;
 }

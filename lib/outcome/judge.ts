@@ -4,7 +4,8 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isRemote } from '../../cib/cluster/model/node.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
-import { isReachable } from '../../cib/cluster/placement/instances.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { hasJoined, isReachable } from '../../cib/cluster/placement/instances.js';
 import { operationWaits } from '../../cib/cluster/waits/operations.js';
 import { isLasting } from '../../cib/cluster/waits/wait.js';
 import { instancesInService, type ResourceExpectation } from '../services/presence.js';
@@ -16,6 +17,7 @@ import {
   barredAmong,
   type Excuse,
   excuseOfStart,
+  isExempt,
   isStoppedOnPurpose,
   missOf,
   type Outage,
@@ -63,7 +65,12 @@ function disturbancesOf(expected: Expectation, cluster: Cluster): string[] {
       .find((state) => state.get('uname') === name)
       ?.get('boot-id');
   const fenced = fencedSince(before, cluster).filter((name) => !absent.includes(name));
-  const hasLeft = (name: string): boolean => !now.includes(name) || bootOf(before, name) !== bootOf(cluster, name);
+  // A pending node counts as online, and the status may still have its previous boot.
+  const isMember = (state: Cluster, name: string): boolean => hasJoined(findNode(state, name));
+  const hasLeft = (name: string): boolean =>
+    !now.includes(name) || (isMember(before, name) && bootOf(before, name) !== bootOf(cluster, name));
+  const hasArrived = (name: string): boolean =>
+    !then.includes(name) || (!isMember(before, name) && isMember(cluster, name));
   return [
     ...(isAsWritten(expected, cluster) || isCleanup ? [] : [RECONFIGURED]),
     ...fenced.map(fencedText),
@@ -71,7 +78,7 @@ function disturbancesOf(expected: Expectation, cluster: Cluster): string[] {
       .filter((name) => hasLeft(name) && !fenced.includes(name))
       .map((name) => `${name} was fenced or left the cluster meanwhile (see \`crm history node ${name}\`)`),
     ...now
-      .filter((name) => !then.includes(name) && !joining.includes(name))
+      .filter((name) => hasArrived(name) && !joining.includes(name))
       .map((name) => `${name} joined the cluster meanwhile`),
   ];
 }
@@ -126,7 +133,19 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
       awaitsTime(cluster, need.id) ||
       (!isOwn(need.id) && isReturning(results, cluster, need));
   const isStopped = withoutDormantNodes(before, isStoppedOnPurpose);
-  const isDeferred: Excuse = (now, need) => (known.has(need.id) ? isStopped : isStoppedOnPurpose)(now, need);
+  const wasInterrupted = ({ id }: ResourceExpectation): boolean =>
+    results.some(
+      ({ resource, node, action }) =>
+        resource === id &&
+        /^(stop|demote)$/.test(action) &&
+        instancesInService(before, id).some(({ place }) => place.name === node),
+    );
+  const isHeldDown = withoutDormantNodes(before, isExempt);
+  // Unless the cluster has stopped it, a probe has only found what was down already.
+  const isFoundHeld: Excuse = (now, need) =>
+    expected.probed.has(need.id) && !wasInterrupted(need) && isHeldDown(now, need);
+  const isDeferred: Excuse = (now, need) =>
+    (known.has(need.id) ? isStopped : isStoppedOnPurpose)(now, need) || isFoundHeld(now, need);
   const outages = [
     ...unmet(promised, cluster, unless(isDeferred)),
     ...unmet(stopped, cluster, unless(withoutDormantNodes(before, mayStop))),
@@ -136,13 +155,6 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
   const down = new Set(outages.map(({ id }) => id));
   const counted = new Set(attribution.failures);
   for (const each of results) if ((each.isMasked || each.failed) && down.has(each.resource)) counted.add(each);
-  const wasInterrupted = ({ id }: ResourceExpectation): boolean =>
-    results.some(
-      ({ resource, node, action }) =>
-        resource === id &&
-        /^(stop|demote)$/.test(action) &&
-        instancesInService(before, id).some(({ place }) => place.name === node),
-    );
   const surprises = kept
     .filter(({ id }) => impact && isOwn(id) && !busy.has(id) && !down.has(id))
     .filter(wasInterrupted);
@@ -154,7 +166,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
     dependsOnAgents(cluster, goal.id);
   const texts = (isFailure: boolean): string[] =>
     missed.flatMap((each) => (each.isFailure === isFailure && each.text) || []);
-  const deviations = impact ? deviationsFrom(impact, cluster, (name) => isOwn(name) && !down.has(name)) : [];
+  const deviations = impact ? deviationsFrom(impact, cluster, results, (name) => isOwn(name) && !down.has(name)) : [];
   return {
     ...attribution,
     failures: [...counted],

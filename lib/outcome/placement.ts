@@ -24,23 +24,39 @@ export const needsOfPlan = ({ effects }: Impact): ResourceExpectation[] =>
     .filter(({ what, to, blocked }) => !blocked && what !== 'Stop' && to !== undefined)
     .map((effect) => started(withoutInstance(effect.subject), isPromotion(effect)));
 
-/** A line for each planned action that has ended differently. */
-export function deviationsFrom({ effects }: Impact, cluster: Cluster, isCompared: (name: string) => boolean): string[] {
-  const planned = groupBy(effects, ({ subject, blocked }) => (blocked ? undefined : withoutInstance(subject)));
+/** Whether a plan fences a node. */
+export const fences = (impact: Impact | undefined, node: string): boolean =>
+  impact?.effects.some(({ what, subject }) => subject === node && what.startsWith('Fence')) === true;
+
+/**
+ * A line for each planned action that has ended differently. A plan does not include the return of a node that it
+ * fences, so an instance may start there anew.
+ */
+export function deviationsFrom(
+  impact: Impact,
+  cluster: Cluster,
+  results: readonly OperationRecord[],
+  isCompared: (name: string) => boolean,
+): string[] {
+  const successes = groupBy(results, ({ resource, failed }) => (failed ? undefined : resource));
+  const planned = groupBy(impact.effects, ({ subject, blocked }) => (blocked ? undefined : withoutInstance(subject)));
   const deviationOf = (name: string, effect: Effect, siblings: readonly Effect[]): string | undefined => {
     const { what, from, to, uncertain } = effect;
     const asPrimary = isPromotion(effect) || what === 'Demote';
     const nodes = nodesOf(cluster, name, asPrimary);
     const state = asPrimary ? 'promoted' : 'running';
+    const entering = asPrimary ? ['promote'] : ['start', 'migrate_from'];
+    const isNewOn = (node: string | undefined): boolean =>
+      successes.get(name)?.some((each) => each.node === node && entering.includes(each.action)) === true;
+    const returned = nodes.filter((node) => isNewOn(node) && fences(impact, node));
     if (what === 'Stop' || what === 'Demote') {
       const arrivals = siblings.filter((each) => (asPrimary ? isPromotion(each) : each.what !== 'Stop'));
-      const mayReturn = arrivals.some((each) => each.to === from);
-      return nodes.includes(from ?? '') && !mayReturn && !uncertain
-        ? `${name} is still ${state} on ${from}`
-        : undefined;
+      const mayReturn = [...arrivals.map((each) => each.to), ...returned].includes(from);
+      if (!nodes.includes(from ?? '') || mayReturn || uncertain) return undefined;
+      return isNewOn(from) ? `${name} is ${state} on ${from} again` : `${name} is still ${state} on ${from}`;
     }
     // An uncertain move may not have been needed. An alternative is another node than the plan showed, so it is reported.
-    const allowed = [to, uncertain && from];
+    const allowed = [to, uncertain && from, ...returned];
     if (to === undefined || nodes.some((node) => allowed.includes(node))) return undefined;
     return nodes.length > 0 ? `${name} is ${state} on ${nodes.join(', ')}, not on ${to}` : `${name} is not ${state}`;
   };

@@ -15,7 +15,7 @@ function deviations(node: string, more: Partial<Effect>): string[] {
     ...more,
   } as Effect;
   const cluster = unpacked({ resources: primitive('a'), active: { a: node } });
-  return deviationsFrom({ effects: [move], interrupts: true, unknown: 'a doubt' }, cluster, () => true);
+  return deviationsFrom({ effects: [move], interrupts: true, unknown: 'a doubt' }, cluster, [], () => true);
 }
 
 t.test('the verdict names any other node than the planned one', async (t) => {

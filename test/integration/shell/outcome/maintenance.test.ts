@@ -1,0 +1,35 @@
+/** A service is stopped by hand in maintenance mode, and then refreshed. */
+import t from 'tap';
+import { startLab } from '../../../harness/lab-shell.js';
+
+const { sh } = await startLab(t, 1);
+
+const service = (id: string): string =>
+  `crm configure primitive ${id} ocf:pacemaker:Dummy params state=$T/${id} op monitor interval=10s`;
+t.match(
+  await sh(`crm configure property fencing-enabled=false; ${service('db')}; ${service('web')}
+    crm -w configure order db-first Mandatory: db web`),
+  { status: 0 },
+);
+
+for (const [begin, end] of [
+  ['resource maintenance web on', 'resource maintenance web off'],
+  ['maintenance on', 'maintenance off'],
+  ['node maintenance node1', 'node ready node1'],
+])
+  t.test(`after ${begin}, a refresh may find the service stopped`, async (t) => {
+    const refresh = (option: string): string => `crm -w ${begin}; rm $T/web; crm ${option} resource refresh web`;
+    const resume = `crm -w ${end}; test -e $T/web`;
+    t.match(await sh(refresh('-w')), { status: 0 });
+    t.match(await sh(resume), { status: 0 });
+    t.match(await sh(refresh('--follow')), { status: 0, output: /web was found stopped on node1/ });
+    t.match(await sh(resume), { status: 0 });
+  });
+
+t.test('a refresh fails if the cluster then stops a managed dependant', async (t) => {
+  const refresh = 'crm -o core.idle_timeout=50 --follow resource refresh';
+  const { status, output } = await sh(`crm -w resource maintenance db on; rm $T/db; ${refresh}`);
+  t.equal(status, 3, output);
+  t.match(output, /db was found stopped on node1.*not running: web /s);
+  t.notMatch(output, /time ran out/, 'it awaits no start');
+});
