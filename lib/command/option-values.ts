@@ -14,7 +14,7 @@ const typed = (type: Option['type'], ...names: string[]): Typed[] => names.map((
 
 const RESOURCE_OPTIONS: readonly Typed[] = [
   ...PRIMITIVE_META.options,
-  ...typed('integer', 'clone-max', 'clone-node-max', 'clone-min', 'promoted-max', 'promoted-node-max'),
+  ...typed('nonnegative_integer', 'clone-max', 'clone-node-max', 'clone-min', 'promoted-max', 'promoted-node-max'),
   ...typed('boolean', 'notify', 'globally-unique', 'ordered', 'interleave', 'promotable'),
 ];
 export const ON_FAIL = ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'];
@@ -72,12 +72,14 @@ export const INTEGER = /^\s*[+-]?\d+\s*$/;
 /** The cluster reads only the start of a unit, and so takes `3months` for three minutes. */
 const TIME = /^\s*[+-]?[\d.]+\s*([mu]?s|[mu]?sec(ond)?s?|m|min(ute)?s?|h|h(ou)?rs?)?\s*$/i;
 
+const isTime = (text: string): boolean => (TIME.test(text) || text.startsWith('P')) && tryInterval(text) !== undefined;
+
 /** The keyword that an invalid value is probably a typo of. */
 export const nearestValue = ({ type, values = ['true', 'false'] }: Typed, value: string): string | undefined =>
   type === 'boolean' || type === 'select' ? nearest(value, values) : undefined;
 
 /** @returns undefined if the value is valid */
-export function correction({ type, values = ['true', 'false'] }: Typed, value: string): string | undefined {
+export function correction({ name, type, values = ['true', 'false'] }: Typed, value: string): string | undefined {
   const lower = value.toLowerCase();
   if (LEGACY_VALUES.includes(lower)) return undefined;
   const oneOf = (): string => {
@@ -87,7 +89,8 @@ export function correction({ type, values = ['true', 'false'] }: Typed, value: s
   switch (type) {
     case 'duration':
     case 'timeout':
-      return TIME.test(value) || (value.startsWith('P') && tryInterval(value) !== undefined)
+      // A negative watchdog timeout is derived from SBD's.
+      return isTime(name === 'fencing-watchdog-timeout' ? value.replace(/^\s*-/, '') : value)
         ? undefined
         : 'expected a time such as 30s, 5min or 1h';
     case 'score':
@@ -97,7 +100,8 @@ export function correction({ type, values = ['true', 'false'] }: Typed, value: s
     case 'integer':
     case 'nonnegative_integer':
     case 'port':
-      return INTEGER.test(value) || /^[+-]?INFINITY$/.test(value) ? undefined : 'expected an integer';
+      if (!INTEGER.test(value) && !/^[+-]?INFINITY$/.test(value)) return 'expected an integer';
+      return type !== 'integer' && value.includes('-') ? 'expected an integer from 0' : undefined;
     case 'percentage':
       return /^\s*\+?[\d.]+%$/.test(value) ? undefined : 'expected a percentage such as 80%';
     case 'boolean':

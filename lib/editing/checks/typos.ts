@@ -1,6 +1,7 @@
 /** Mistyped values that the schema allows, and that the cluster ignores or replaces by a default. */
 
 import { parseRange } from '../../../cib/number/range.js';
+import { CLUSTER_OPTIONS } from '../../../cib/options/cluster.js';
 import { tryOrUndefined } from '../../../cib/result/error.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import { parseDate } from '../../../cib/time/parse.js';
@@ -51,9 +52,21 @@ export function unreportedTypos({ objects, reported }: Scope): Typo[] {
 export function withOptionTypos(findings: readonly CheckFinding[], { objects }: Scope): readonly CheckFinding[] {
   if (!findings.some(isRejection)) return findings;
   const words = new Set(objects.flatMap(checkTypos).flatMap(({ isOfOption, word }) => (isOfOption ? word : [])));
-  return findings.map((each) =>
-    isRejection(each) && words.has(each.word ?? '') ? { ...each, isOfOption: true } : each,
-  );
+  return findings.map((each) => {
+    if (!isRejection(each)) return each;
+    return ofClusterOption(each) ?? (words.has(each.word ?? '') ? { ...each, isOfOption: true } : each);
+  });
+}
+
+/** The scheduler says that it uses the default, which is not true of a refused change. */
+function ofClusterOption(found: CheckFinding): CheckFinding | undefined {
+  const { code, word, after } = found;
+  const option = CLUSTER_OPTIONS.options.find(({ name }) => name === after?.[0]);
+  if (code !== 'setting-ignored' || !option || word === undefined) return undefined;
+  const hint = correction(option, word) ?? (option.values && `expected one of ${option.values.join(', ')}`);
+  const text = `invalid value '${word}' for cluster option ${option.name}`;
+  // Scripts write an empty value to get the default.
+  return { ...found, text, hint, isOfOption: word !== '' };
 }
 
 /** Leaves out the scheduler's findings that repeat a typo. */

@@ -34,7 +34,7 @@ interface Fault {
 
 const FAULTS: readonly Fault[] = [
   {
-    text: "'maintenance-mode' because 'ture' is invalid",
+    text: "invalid value 'ture' for cluster option maintenance-mode (did you mean true?)",
     statement: 'property maintenance-mode=ture',
     pcs: 'property set maintenance-mode=ture',
     pcsText: "'ture' is not a valid maintenance-mode value",
@@ -140,6 +140,28 @@ for (const { text, statement, pcs, pcsText = text, others = [], isFatal } of FAU
       status: 0,
     });
   });
+
+t.test('the tools refuse each value that the cluster would not use, and no other', async (t) => {
+  for (const line of [
+    'crm_attribute -n fencing-timeout -v -5',
+    'crm_attribute -n stonith-timeout -v .5',
+    'crm_attribute -n cluster-delay --update=-5s',
+    'crm_attribute -n fencing-max-attempts -v 0',
+    'crm_attribute -n fencing-action -v Off',
+    'crm_attribute -n fencing-loop-limit -v -1',
+    'crm_attribute -t op_defaults -n timeout -v -5',
+    'crm_attribute -t rsc_defaults -n clone-max -v -1',
+    'crm_resource -r b --meta -p failure-timeout -v -5',
+    'crm_resource -r b --meta -p remote-connect-timeout -v -5',
+  ])
+    t.match(await sh(line), { status: 1, output: /invalid value .*--force overrides this/ }, line);
+  t.equal(await configuration(), BASE);
+  for (const name of ['batch-limit', 'migration-limit', 'pe-input-series-max', 'node-health-red'])
+    t.same(await sh(`crm_attribute -n ${name} -v -1`), { status: 0, output: '' }, name);
+  t.notMatch((await sh('crm_attribute -n fencing-watchdog-timeout -v -1')).output, 'invalid value');
+  t.match(await sh('crm_attribute -n cluster-delay -v ""'), { status: 0 }, 'an empty value asks for the default');
+  t.match(await sh('cibadmin --replace --scope configuration --xml-file $T/base.xml --force'), { status: 0 });
+});
 
 t.test('no front end stops a resource in maintenance by renaming or deleting it', async (t) => {
   for (const line of ['crm configure rename kept other', 'crm configure delete kept', 'pcs resource delete kept'])

@@ -175,7 +175,8 @@ export const OBJECT_ROWS: LevelRows = {
       {
         run: 'configure property no-quorum-policy=nonsense',
         fails: true,
-        prints: "ERROR: Using default value for cluster option 'no-quorum-policy' because 'nonsense' is invalid\n",
+        prints:
+          "ERROR: invalid value 'nonsense' for cluster option no-quorum-policy (expected one of stop, freeze, ignore, demote, fence, suicide)\n",
       },
     ],
     rsc_defaults: [

@@ -78,7 +78,7 @@ t.test('a mask does not overwrite a password', async (t) => {
 });
 
 t.test('configuration errors are reported and not committed', async (t) => {
-  const unknownMode = "Using default value for cluster option 'maintenance-mode' because 'ture' is invalid";
+  const unknownMode = "invalid value 'ture' for cluster option maintenance-mode (did you mean true?)";
   const member = 'configure primitive d ocf:pacemaker:Dummy';
   const lines: readonly [before: readonly string[], line: string, error: string][] = [
     [[], 'configure property maintenance-mode=ture', unknownMode],
