@@ -1,4 +1,4 @@
-import { applyPatch } from '../cib/patch/apply.js';
+import { applyPatch, whyOutdated } from '../cib/patch/apply.js';
 import { diff } from '../cib/patch/diff.js';
 import { writePatchset } from '../cib/patch/patchset.js';
 import { CibError, isUnreadableInput } from '../cib/result/error.js';
@@ -91,7 +91,7 @@ function patched(original: Element, patch: Element, args: DiffArgs, context: Con
     context.log('info', 'xml_apply_patchset', error.message);
     const reason = `${context.program}: Could not apply patch: ${error.rc.description}`;
     const isForOther = error.code === 'old_data' || error.code === 'diff_resync';
-    const advice = isForOther ? 'The patch was made for another revision: make it with --no-version' : error.message;
+    const advice = isForOther ? `${whyOutdated(error)}: make it with --no-version` : error.message;
     const diagnosis = explains(context) && advice !== error.rc.description ? [advice] : [];
     return { exit: error.rc.exit, errors: [...warnings, reason, ...diagnosis] };
   }
@@ -137,8 +137,8 @@ export const crmDiff = command({
   examples: [
     { text: 'Compare two saved configurations', command: 'crm_diff cib-old.xml cib-new.xml' },
     {
-      text: 'Save the change as a patch',
-      command: 'crm_diff --original cib-old.xml --new cib-new.xml > patch.xml',
+      text: 'Save the change as a patch that applies to any revision',
+      command: 'crm_diff --no-version --original cib-old.xml --new cib-new.xml > patch.xml',
     },
     {
       text: 'Apply it to the old configuration',

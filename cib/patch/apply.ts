@@ -72,6 +72,14 @@ function currentVersion(root: Element): VersionTriple {
   return [Math.max(adminEpoch, 0), Math.max(epoch, 0), Math.max(numUpdates, 0)];
 }
 
+const NO_INCREASE = 'the patchset does not increase the version';
+
+/** Explains an `old_data` of `applyPatch`. */
+export const whyOutdated = (error: CibError | undefined): string =>
+  error?.message.startsWith(NO_INCREASE)
+    ? 'The patch does not raise the revision'
+    : 'The patch was made for another revision';
+
 /** A patchset without versions fits any document. */
 function checkVersion(root: Element, source: VersionTriple | undefined, target: VersionTriple | undefined): void {
   const current = currentVersion(root);
@@ -85,7 +93,7 @@ function checkVersion(root: Element, source: VersionTriple | undefined, target: 
     if (have > want) throw new CibError('old_data', `document is newer than the patchset (${place})`);
   }
   if (!to.some((part, i) => part > (from[i] as number))) {
-    throw new CibError('old_data', `the patchset does not increase the version (${place})`);
+    throw new CibError('old_data', `${NO_INCREASE} (${place})`);
   }
 }
 

@@ -26,8 +26,8 @@ const PATCH = `<diff format="2"><version><source admin_epoch="0" epoch="0" num_u
 
 const CASES: readonly [args: readonly string[], diagnosis: RegExp][] = [
   [['-Q', '--xpath', "//primitive[@id='wbe']"], /matches nothing/],
-  [['-Q', '--xpath', "//primitive[@id='web'"], /invalid XPath/],
-  [['-D', '--xpath', "//primitive[@id='web'"], /invalid XPath/],
+  [['-Q', '--xpath', "//primitive[@id='web'"], /^ {23}\^$/m],
+  [['-D', '--xpath', "//primitive[@id='web'"], /^ {23}\^$/m],
   [['-M', '--xpath', '//op', '-X', '<op timeout="9s"/>'], /matches, but the XML has no id/],
   [['-M', '-X', '\n<op id="watch" on-fail="restrat"/>'], /line 2: web: invalid value 'restrat' for on-fail.*restart/],
   [['-Q', '--xpath', 'count(//op)'], /gives a value, but no nodes/],
@@ -45,6 +45,45 @@ for (const [args, diagnosis] of CASES)
     t.equal(verbose.code, plain.code);
     t.ok(verbose.stderr.includes(plain.stderr.split('\n').at(-2) ?? ''));
   });
+
+t.test('an invalid XPath fails every operation, also in a script', async (t) => {
+  const before = cib.text;
+  const input = ['-X', '<op id="watch" timeout="9s"/>'];
+  for (const words of [['-Q'], ['-D'], ['-d', '--force'], ['-M', ...input], ['-R', ...input], ['-C', ...input]])
+    for (const xpath of ["//primitive[@id='web'", '//op[frob()]', '//op[count(1)]', '']) {
+      const ran = await cib.run(cibadmin, [...words, '--xpath', xpath]);
+      t.match(ran, { code: 64, stderr: /^cibadmin: invalid XPath: / }, `${words[0]} ${xpath}`);
+    }
+  t.equal(cib.text, before);
+  for (const xpath of ["//primitive[@id='wbe']", '//op[last() = 2]'])
+    t.same(await cib.run(cibadmin, ['-D', '--xpath', xpath]), { code: 0, stdout: '', stderr: '' }, xpath);
+});
+
+t.test('a patch between files of one revision is not blamed on another revision', async (t) => {
+  const edited = saved('edited.xml', cib.text.replace('9s', '8s'));
+  const patch = saved('patch.xml', (await cib.run(crmDiff, ['-o', cib.path, '-n', edited])).stdout);
+  for (const { code, stderr } of [
+    await cib.run(cibadmin, ['-V', '--patch', '-x', patch]),
+    await cib.run(crmDiff, ['-V', '--cib', '-o', cib.path, '-p', patch]),
+  ]) {
+    t.equal(code, 103);
+    t.match(stderr, /The patch does not raise the revision.*--no-version/);
+    t.notMatch(stderr, 'another revision');
+  }
+});
+
+t.test("the patch of crm_diff's example applies, if the new file is an edited copy", async (t) => {
+  const copy = new CibFile({ resources: primitive('web') });
+  t.teardown(() => copy.remove());
+  const files: Record<string, string> = {
+    'cib-old.xml': copy.path,
+    'cib-new.xml': saved('new.xml', copy.text.replace('id="web"', 'id="web" description="edited"')),
+  };
+  const [, example = ''] = /crm_diff (.*) > patch.xml/.exec((await copy.run(crmDiff, '--help')).stdout) ?? [];
+  const words = example.split(' ').map((word) => files[word] ?? word);
+  t.match(await copy.run(cibadmin, ['--patch', '-X', (await copy.run(crmDiff, words)).stdout]), { code: 0 });
+  t.match(copy.text, 'description="edited"');
+});
 
 t.test('crm_verify names the line, the value and what would be right', async (t) => {
   const text = cib.text.replace('<op ', '<op on-fail="restrat" ');

@@ -57,6 +57,11 @@ export class CibCall {
       return { ...result, errors: [...this.warnings, ...((await explain?.()) ?? [])] };
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
+      if (error instanceof XpathError)
+        return {
+          exit: 'USAGE',
+          errors: [`${this.context.program}: ${error.message}`, ...(explain ? error.details : [])],
+        };
       const diagnosis = (await explain?.(error)) ?? [];
       const namesElements = explain !== undefined && error.code === 'schema_validation' && diagnosis.length === 0;
       const result = this.failed('CIB API call failed', error, namesElements);
@@ -100,6 +105,7 @@ export class CibCall {
     request: Request,
     render: ((root: Element) => string) | undefined,
   ): Promise<CommandResult<CibadminOutput>> {
+    if (request.xpath !== undefined) await requireValidXpath(request.xpath);
     const paths = request.options?.addressOnly && request.xpath !== undefined;
     const timeoutMs = this.timeoutMs();
     if (request.operation === 'query' && !render && !paths)
@@ -150,6 +156,18 @@ export class CibCall {
 
 /** Rendering a result failed. The message is printed without a further prefix. */
 export class RenderError extends CibError {}
+
+class XpathError extends CibError {}
+
+/** For the CIB manager an invalid expression matches nothing, so a deletion would succeed. */
+async function requireValidXpath(xpath: string): Promise<void> {
+  const { faultIn, isPlain, loadEngine } = await import('../../cib/xpath/select.js');
+  if (!isPlain(xpath)) await loadEngine();
+  const fault = faultIn(xpath);
+  if (!fault) return;
+  const marked = [`  ${xpath}`, `  ${' '.repeat(fault.offset)}^`];
+  throw new XpathError('EINVAL', `invalid XPath: ${fault.problem} at column ${fault.offset + 1}`, {}, marked);
+}
 
 /** Add an empty status section to a CIB that has none. */
 function withStatus(input: Element | undefined): Element | undefined {

@@ -3,9 +3,10 @@
 import { Cib } from '../../cib/document/cib.js';
 import { perform } from '../../cib/operations/perform.js';
 import type { Request } from '../../cib/operations/request.js';
+import { whyOutdated } from '../../cib/patch/apply.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { faultIn, loadEngine } from '../../cib/xpath/select.js';
+import { loadEngine } from '../../cib/xpath/select.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { nearest } from '../../lib/command/suggest.js';
 import { schemaDiagnosis } from '../../lib/editing/checks.js';
@@ -28,7 +29,7 @@ export async function diagnosisOf(
 ): Promise<string[]> {
   const { operation, xpath, input } = request;
   if (operation === 'patch' && OTHER_REVISION.has(error?.code ?? ''))
-    return ['The patch was made for another revision. To apply it to any, make it with: crm_diff --no-version'];
+    return [`${whyOutdated(error)}. To apply it to any revision, make it with: crm_diff --no-version`];
   if (operation === 'patch' && input?.name !== 'diff')
     return [`Expected a patch, but the input is <${input?.name}>: make one with crm_diff, or use --replace`];
   if (error?.code === 'old_data' && input?.name === 'cib')
@@ -51,7 +52,7 @@ export async function diagnosisOf(
   if (xpath === undefined || (error && error.code !== 'ENXIO')) return [];
   await loadEngine();
   try {
-    if (/^\s*(?:count|sum|string|boolean|name|concat)\(/.test(xpath) && !faultIn(xpath))
+    if (/^\s*(?:count|sum|string|boolean|name|concat)\(/.test(xpath))
       return ['The expression gives a value, but no nodes: use crm configure xpath show EXPRESSION'];
     matchesOf(cib, xpath);
   } catch (mismatch) {
