@@ -2,6 +2,7 @@
 
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { FindingCode } from '../../lib/editing/checks.js';
 import type { Operation, Remark } from '../../lib/editing/operations.js';
 import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits, Workspace } from '../../lib/editing/workspace.js';
@@ -83,6 +84,26 @@ export async function committingCib(session: Session, options: Immediate = {}): 
   return committingClient(client, (request) => operate(session, byRequest(request, session.now, needsPlan), options));
 }
 
+const refusal = (): CibError =>
+  new CibError('schema_validation', 'verification failed; nothing was changed (--force commits anyway)');
+
+/**
+ * Verifies an operation in advance, for a command that has to write something else before it.
+ * @param resolved the finding that this earlier write resolves
+ * @throws CibError if `commitNow` would refuse the operation
+ */
+export async function refuseFaulty(session: Session, operation: Operation, resolved: FindingCode): Promise<void> {
+  if (session.options.force) return;
+  const { commandChecks } = await import('../../lib/editing/checks.js');
+  const { changeBy, Transaction } = await import('../../lib/editing/transaction.js');
+  const client = await session.cib();
+  const settings = { now: session.now, checks: commandChecks(await checkSettings(session), undefined) };
+  const { refusals } = await new Transaction(client, await changeBy(client, operation), settings).verify();
+  const errors = refusals.filter(({ code }) => code !== resolved);
+  for (const each of errors) session.tell({ ...each, level: 'error' });
+  if (errors.length > 0) throw refusal();
+}
+
 /** Reports the problems that the change adds, and is refused by its errors. */
 export async function commitNow(session: Session, source: Edits | Change, options: Immediate = {}): Promise<Committed> {
   const { commandChecks } = await import('../../lib/editing/checks.js');
@@ -105,8 +126,7 @@ export async function commitNow(session: Session, source: Edits | Change, option
       session.change.findings = findings.map(({ code }) => code);
       for (const each of findings)
         session.tell({ ...each, level: refusals.includes(each) && !force ? 'error' : 'warning' });
-      if (!force && refusals.length > 0)
-        throw new CibError('schema_validation', 'verification failed; nothing was changed (--force commits anyway)');
+      if (!force && refusals.length > 0) throw refusal();
     },
     planned:
       client.backend === 'live' && !options.isApproved ? confirming(session, new Consent(options.intents)) : undefined,

@@ -1,6 +1,8 @@
-import { HIDDEN, MASK } from '../../../cib/options/secrets.js';
+import { HIDDEN, MASK, SECRET as PLACEHOLDER } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
-import { committingCib } from '../../change/immediate.js';
+import { resourcesIn } from '../../../cib/view/view.js';
+import type { Operation } from '../../../lib/editing/operations.js';
+import { committingCib, refuseFaulty } from '../../change/immediate.js';
 import { type Grammar, optional, word } from '../../grammar/argument.js';
 import { type Expectation, free, oneOf, verbatim } from '../../grammar/expectation.js';
 import type { Word } from '../../grammar/words.js';
@@ -48,12 +50,26 @@ async function refuseMask(session: Session, id: string, name: string, value: str
     throw new CibError('EINVAL', `the value of ${name} contains the mask ${HIDDEN}: give the real value`);
 }
 
+/** cibsecret stores the value before it writes the placeholder, so the commit's own refusal would come too late. */
+async function verifyPlaceholder(session: Session, id: string, name: string): Promise<void> {
+  const { setAttribute } = await import('../../../lib/editing/edits.js');
+  const operation: Operation = async (base) => {
+    const cib = base.clone();
+    const resource = resourcesIn(cib).find((each) => each.id === id);
+    const isSecret = resource?.parameters.definitions(name).some(({ value }) => value === PLACEHOLDER);
+    if (resource && !isSecret) setAttribute(resource.element, 'instance_attributes', [name, PLACEHOLDER]);
+    return { cib };
+  };
+  await refuseFaulty(session, operation, 'secret-missing');
+}
+
 async function run(request: Request, session: Session): Promise<CommandResult<Attribute> | undefined> {
   const { action, name, value } = request;
   const id = await selectedOne(session, request.resource);
   if (value !== undefined && MASK.test(value)) await refuseMask(session, id, name, value);
   if (!isQuery(request) && (await session.cib()).backend !== 'live')
     throw new CibError('ENOTCONN', `${action} requires a running cluster: the secrets are not part of this CIB`);
+  if (action === 'set') await verifyPlaceholder(session, id, name);
   const args = [
     action,
     ...(session.options.force ? ['--force'] : []),
