@@ -429,7 +429,7 @@ export class Driver {
       if (result.kind === 'ok' && result.change?.payload.includes('crm_config')) this.noteFencing();
       const job = entry.kind === 'request' ? entry.job : undefined;
       if (job?.request.secret || (result.kind === 'ok' && result.change?.configuration) || !job)
-        this.secrets.performed(job);
+        this.secrets.performed(job, result.kind === 'ok');
     };
     switch (entry.kind) {
       case 'describe':

@@ -11,7 +11,8 @@ import { readIfReadable } from '../os/fs/read.js';
 import { secretsDirectory } from './secret-values.js';
 
 const SIGNATURE = '.sign';
-const REPLACED = '.replaced';
+/** The subdirectory for the values that an import or a restore has replaced. */
+export const REPLACED = '.replaced';
 
 const checksumOf = (value: string): string => md5().update(value).digest('hex');
 
@@ -109,12 +110,27 @@ export class SecretFiles {
    * @throws system errors
    */
   async setAside(secrets: readonly StoredSecret[]): Promise<string | undefined> {
-    const aside = new SecretFiles(join(this.directory, REPLACED));
+    const { aside } = this;
     const keyOf = ({ resource, name, value }: StoredSecret): string => `${resource}/${name}/${value}`;
     const kept = new Set(secrets.map(keyOf));
     const others = (await this.readAll()).filter((secret) => !kept.has(keyOf(secret)));
     for (const { resource, name, value } of others) await aside.write(resource, name, value);
     return others.length > 0 ? aside.directory : undefined;
+  }
+
+  /**
+   * Deletes the value that `setAside` has kept of this secret.
+   * @throws system errors
+   */
+  async removeReplaced(resource: string, name: string): Promise<void> {
+    const { aside } = this;
+    if (!isFileName(resource) || !isFileName(name)) return;
+    await aside.remove(resource, name);
+    await rmdir(aside.directory).catch(() => {});
+  }
+
+  private get aside(): SecretFiles {
+    return new SecretFiles(join(this.directory, REPLACED));
   }
 
   /** @throws system errors */

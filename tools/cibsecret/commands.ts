@@ -68,7 +68,9 @@ async function set(job: Job, resource: string, parameter: string, value?: string
       // A placeholder that is or may be in effect needs its value.
       const isRefused = !mayBeInEffect(error) && (await getParameter(client, resource, parameter, true)) !== SECRET;
       if (isRefused)
-        await (earlier === undefined ? store.remove(resource, parameter) : store.set(resource, parameter, earlier));
+        await (earlier === undefined
+          ? store.remove(resource, parameter, secret)
+          : store.set(resource, parameter, earlier));
       throw error;
     });
   }

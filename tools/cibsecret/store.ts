@@ -12,7 +12,7 @@ export interface Store {
   /** Comes before a change of the CIB that presumes a change of the store. */
   requireChangeable(): Promise<void>;
   set(resource: string, name: string, value: string): Promise<void>;
-  /** @param expected the secret is kept if it has another value by now */
+  /** @param expected the secret is kept if it has another value by now. Without it, a replaced value is deleted too */
   remove(resource: string, name: string, expected?: string): Promise<void>;
   /** @returns whether the nodes' files had to be imported */
   sync(): Promise<boolean>;
@@ -50,9 +50,10 @@ export function fileStore(files: SecretFiles, refusal: CibError | undefined): St
       if (error) throw error;
       await files.write(resource, name, value).catch(failing('create', resource, name));
     },
-    async remove(resource, name) {
+    async remove(resource, name, expected) {
       await requireChangeable();
       await files.remove(resource, name).catch(failing('remove', resource, name));
+      if (expected === undefined) await files.removeReplaced(resource, name).catch(failing('remove', resource, name));
     },
     sync: () => Promise.reject(refusal ?? new CibError('ENOTCONN', 'sync requires a running cluster')),
     cleanUp: async () => {},

@@ -3,8 +3,11 @@ import type { StoredSecret } from '../../../cib/operations/request.js';
 import type { SecretFiles } from '../../../lib/agents/secret-files.js';
 import type { Log } from '../../../lib/os/logging/log.js';
 import type { SecretSet } from '../../../lib/store/secret-sets.js';
+import { isSameSecret } from './requests.js';
 
-export type SecretDirectory = Pick<SecretFiles, 'readAll' | 'writeAll' | 'setAside'>;
+export type SecretDirectory = Pick<SecretFiles, 'readAll' | 'writeAll' | 'setAside' | 'removeReplaced'>;
+
+type SecretName = Pick<StoredSecret, 'resource' | 'name'>;
 
 /** One operation runs at a time, and a failed one is repeated at the next call. */
 export class SecretCopy {
@@ -12,6 +15,10 @@ export class SecretCopy {
   own: readonly StoredSecret[] | undefined;
   /** What the files still lack. It is also written after the CIB has lost its set. */
   private unwritten: readonly StoredSecret[] | undefined;
+  /** The deleted secrets whose replaced values may still be stored. */
+  private readonly deleted: SecretName[] = [];
+  /** The files may have secrets whose deletion this node has missed. */
+  private hasMissedChanges = false;
   private lastId: string | undefined;
   private running: Promise<void> | undefined;
   private failure: string | undefined;
@@ -27,10 +34,14 @@ export class SecretCopy {
     private readonly onRead: () => void,
   ) {}
 
-  follow(set: SecretSet | undefined): void {
-    if (set && set.id !== this.lastId) this.replace(set.secrets);
+  /** @param isOfRequest this node has performed the request that made the set */
+  follow(set: SecretSet | undefined, isOfRequest: boolean): void {
+    if (set && set.id !== this.lastId) {
+      this.hasMissedChanges ||= !isOfRequest;
+      this.replace(set.secrets);
+    }
     this.lastId = set?.id;
-    if (this.running || !(this.unwritten || (!set && !this.own))) return;
+    if (this.running || !(this.isOutdated || (!set && !this.own))) return;
     this.running = this.update().finally(() => {
       this.running = undefined;
     });
@@ -42,6 +53,15 @@ export class SecretCopy {
     this.replace(secrets);
   }
 
+  /** Deletes the replaced value of a secret, with the next `follow`. */
+  noteDeletion(secret: SecretName): void {
+    this.deleted.push(secret);
+  }
+
+  private get isOutdated(): boolean {
+    return this.unwritten !== undefined || this.deleted.length > 0;
+  }
+
   private replace(secrets: readonly StoredSecret[]): void {
     this.unwritten = secrets;
     this.own = undefined;
@@ -50,12 +70,13 @@ export class SecretCopy {
   /** Resolves when the files hold the last set, or cannot be written. */
   async finish(): Promise<void> {
     await this.running;
-    if (this.unwritten) await this.update();
+    if (this.isOutdated) await this.update();
   }
 
   private async update(): Promise<void> {
     try {
-      while (this.unwritten) await this.write(this.unwritten);
+      // The write comes first, because it may set the deleted value aside.
+      while (this.isOutdated) await (this.unwritten ? this.write(this.unwritten) : this.removeDeleted());
       if (this.lastId === undefined) await this.read();
       this.failure = undefined;
     } catch (error) {
@@ -66,11 +87,24 @@ export class SecretCopy {
   }
 
   private async write(secrets: readonly StoredSecret[]): Promise<void> {
+    if (this.hasMissedChanges && !this.isOriginal) await this.removeMissed(secrets);
+    if (this.unwritten === secrets) this.hasMissedChanges = false;
     const aside = this.isOriginal ? await this.directory.setAside(secrets) : undefined;
     if (aside) this.log('warning', `This node had secrets that differ from the cluster's; they are kept in ${aside}`);
     this.isOriginal = false;
     await this.directory.writeAll(secrets);
     if (this.unwritten === secrets) this.unwritten = undefined;
+  }
+
+  private async removeDeleted(): Promise<void> {
+    const { resource, name } = this.deleted[0] as SecretName;
+    await this.directory.removeReplaced(resource, name);
+    this.deleted.shift();
+  }
+
+  private async removeMissed(secrets: readonly StoredSecret[]): Promise<void> {
+    for (const old of await this.directory.readAll())
+      if (!secrets.some((each) => isSameSecret(old, each))) await this.directory.removeReplaced(old.resource, old.name);
   }
 
   private async read(): Promise<void> {

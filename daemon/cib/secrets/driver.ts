@@ -56,14 +56,18 @@ export class SecretsDriver {
   }
 
   /** @param job undefined for the installation of the cluster's CIB */
-  performed(job: Job | undefined): void {
+  performed(job: Job | undefined, hasSucceeded: boolean): void {
     if (job) this.execute(this.importer.noteOffer(job));
-    this.follow();
+    const { step, resource = '', name = '', value } = job?.request.secret ?? {};
+    // A request that names a value, as that of `unstash` does, deletes no other.
+    const isDeletion = step === 'delete' && value === undefined && !job?.request.options?.dryRun;
+    if (hasSucceeded && isDeletion) this.copy?.noteDeletion({ resource, name });
+    this.follow(job !== undefined);
     this.advance();
   }
 
   tick(): void {
-    this.follow();
+    this.follow(false);
     this.execute(this.importer.tick(this.situation));
   }
 
@@ -73,9 +77,9 @@ export class SecretsDriver {
   }
 
   /** The set that a node starts with may be older than its files, until a round has confirmed it. */
-  private follow(): void {
+  private follow(isOfRequest: boolean): void {
     const { document, ordering } = this.replica();
-    if (ordering.peers) this.copy?.follow(document.secrets);
+    if (ordering.peers) this.copy?.follow(document.secrets, isOfRequest);
   }
 
   private advance(): void {

@@ -34,7 +34,8 @@ async function restore(form: Form, host: PcsdHost): Promise<HttpResponse> {
   const archive = Buffer.from(form.get('tarball') ?? '', 'latin1');
   if (archive.length === 0) return refused('Error: Invalid tarball');
   const { status, output } = await host.run('pcs', ['config', 'restore', '--local'], { input: archive });
-  return status === 0 ? ok('Succeeded') : refused(output.trim() || 'Error');
+  if (status !== 0) return refused(output.trim() || 'Error');
+  return ok(['Succeeded', ...output.split('\n').filter((line) => line.startsWith('Warning: '))].join('\n'));
 }
 
 async function putSharedFile(form: Form, host: PcsdHost): Promise<HttpResponse> {

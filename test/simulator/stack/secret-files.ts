@@ -11,6 +11,7 @@ export class SecretFiles {
     return {
       readAll: async () => [...(this.byNode.get(node) ?? [])],
       setAside: async () => undefined,
+      removeReplaced: async () => {},
       writeAll: async (secrets) => {
         if (this.full.has(node)) throw new Error('ENOSPC');
         this.byNode.set(node, secrets);

@@ -23,6 +23,7 @@ class Node extends FakeHost {
       run: async (program: string, args: readonly string[]) => {
         this.ran.push([program, ...args].join(' '));
         if (args[2] === 'swap-lock') return { status: 0, output: '', stdout: args[4] };
+        if (args[1] === 'restore') return { status: 0, output: 'Warning: kept in .replaced\n' };
         const isQuery = program === 'sbd';
         return { status: 0, output: isQuery ? `[1] ${watchdog}\nIdentity: x\nDriver: y\n` : '' };
       },
@@ -77,7 +78,7 @@ t.test('a backup is restored on its nodes only if all are stopped', NEEDS_BZIP2,
   t.match(await pcs(['config', 'restore', path], { env }), { code: 1, stderr: /currently running on node n2/ });
   t.same(restored(), [[], [], []]);
   hosts[1]?.running.clear();
-  t.equal((await pcs(['config', 'restore', path], { env })).code, 0);
+  t.match(await pcs(['config', 'restore', path], { env }), { code: 0, stderr: 'Warning: n2: kept in .replaced\n' });
   t.same(restored(), Array(3).fill(['pcs config restore --local']));
   writeFileSync(path, 'nonsense');
   t.match(await pcs(['config', 'restore', path], { env }), { code: 1, stderr: /unable to read the tarball/ });

@@ -68,8 +68,9 @@ async function restoreAll(context: PcsContext, files: Files, archive: Buffer): P
   }
   // No node is changed unless all are reachable and stopped.
   reports.check('');
-  for (const name of (await requestOrReport(context, names, 'config_restore', { tarball: archive })).keys()) {
+  for (const [name, body] of await requestOrReport(context, names, 'config_restore', { tarball: archive })) {
     reports.info(`${name}: Succeeded`);
+    for (const [, warning] of body.matchAll(/^Warning: (.*)/gm)) reports.warning(`${name}: ${warning}`);
   }
   reports.check('unable to restore all nodes');
 }
@@ -101,7 +102,7 @@ async function restoreLocal(context: PcsContext, files: Files): Promise<void> {
 }
 
 /** The cluster imports the files when it starts. A backup without secrets leaves them as they are. */
-async function restoreSecrets({ env }: PcsContext, files: Files): Promise<void> {
+async function restoreSecrets({ env, reports }: PcsContext, files: Files): Promise<void> {
   const secrets = [...files].flatMap(([path, content]) => {
     const [top, resource = '', name = '', ...more] = path.split('/');
     const value = String(content);
@@ -110,7 +111,8 @@ async function restoreSecrets({ env }: PcsContext, files: Files): Promise<void> 
   });
   if (secrets.length === 0) return;
   const stored = SecretFiles.of(env);
-  await stored.setAside(secrets);
+  const aside = await stored.setAside(secrets);
+  if (aside) reports.warning(`This node had secrets that differ from the backup's; they are kept in ${aside}`);
   await stored.writeAll(secrets);
 }
 
