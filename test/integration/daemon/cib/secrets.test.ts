@@ -1,5 +1,6 @@
 /** The daemons of a lab replicate a secret. The oracle is what the agents get, and what the files hold. */
 import t from 'tap';
+import { blocksOf } from '../../../harness/debian/manual.js';
 import { eventually } from '../../../harness/eventually.js';
 import { freePort, startSecretLab } from '../../../harness/secret-lab.js';
 
@@ -23,7 +24,9 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   await lab('stop', 'node3');
   await must('cibsecret set db key MadeUp1 && crm_resource --wait');
   await got(/start db node\d MadeUp1/);
+  const log = await must('crm cib log');
   t.match(await sh('crm resource secret db set kye MadeUp0'), { status: 1, output: /kye/ });
+  t.equal(await must('crm cib log'), log, 'a refused secret makes no revision');
   t.not((await sh('cibsecret --no-cib get db kye')).status, 0, 'a refused secret is not kept');
 
   forget();
@@ -75,6 +78,50 @@ t.test('the life of a secret', { timeout: 0 }, async (t) => {
   t.match(await sh('cibsecret set main key MadeUp6'), { output: /no quorum/ });
   await must('cibsecret --force set main key MadeUp6');
   t.match(await sh(`crm cib undo $(crm cib log | tail -1 | cut -d' ' -f1)`), { output: /changed only a secret/ });
+});
+
+t.test('a deletion also deletes the value that a restore has replaced', { timeout: 0 }, async (t) => {
+  const { lab, sh, must, filesWith } = await startSecretLab(t, 3);
+  const nodes = ['node1', 'node2', 'node3'];
+  const isGone = (value: string): Promise<unknown> =>
+    eventually(`no file has ${value}`, async () => (await filesWith(value)).length === 0);
+  await must(`crm configure property fencing-enabled=false; crm configure primitive db ocf:test:Login
+    cibsecret set db key MadeUp1; cibsecret -C set db pin MadeUp1
+    pcs config backup $T/backup; cibsecret set db key MadeUp2; cibsecret -C set db pin MadeUp3
+    cibsecret -C set later key MadeUp4; cibsecret -C set other key MadeUp5`);
+  await lab('down');
+  for (const node of nodes) t.match(await must('pcs config restore --local $T/backup.tar.bz2', node), '/.replaced');
+  await lab('up');
+  await must('crm_resource --wait; cibsecret sync; cibsecret delete db key');
+  await isGone('MadeUp2');
+  await must('cibsecret --no-cib delete later key');
+  await isGone('MadeUp4');
+
+  await lab('stop', 'node3');
+  await must('cibsecret --no-cib delete db pin');
+  await lab('start', 'node3');
+  await isGone('MadeUp3');
+
+  await must('crm_resource --wait; cibsecret -C set other key MadeUp6; crm configure primitive other ocf:test:Login');
+  await must('cibsecret unstash other key; crm_resource --wait');
+  await must('cibsecret -C set other key MadeUp7');
+  await lab('stop', 'node3');
+  await lab('stop', 'node2');
+  t.match(await sh('cibsecret --no-cib delete other key'), { output: /no quorum/ });
+  await lab('down');
+  const kept = nodes.map((node) => `lab/${node}/var/lib/pacemaker/lrm/secrets/.replaced/other/key 600`);
+  t.same(await filesWith('MadeUp5'), kept, 'a value that nobody has deleted');
+});
+
+t.test("the manual's restore of a text backup needs the secrets", { timeout: 0 }, async (t) => {
+  const { sh, must } = await startSecretLab(t, 1);
+  const restore = blocksOf('upgrade-and-backup', 'Restore')[0].script.replace('/root', '$T');
+  await must(`crm configure property fencing-enabled=false; crm configure primitive db ocf:test:Login
+    cibsecret set db key MadeUp1; crm configure save $T/cluster.crm
+    cibsecret delete db key; crm -w configure primitive extra ocf:test:Login`);
+  t.match(await sh(restore), { status: 1, output: 'no secret is stored for key' });
+  await must(`cibsecret --no-cib set db key MadeUp1; ${restore}`);
+  t.notMatch(await must('crm configure show'), 'extra', 'it deletes a running resource without force');
 });
 
 t.test('a remote node gets a value with its action, and stores none', { timeout: 0 }, async (t) => {
