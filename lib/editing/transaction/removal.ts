@@ -118,11 +118,12 @@ export class OrderedRemoval {
     const found = await planStops(client, edits, policy);
     if (!found) return false;
     this.checkHold(found.cib);
-    const ids = await this.spare(
-      found.ids.filter((id) => !this.abandoned.has(id)),
-      found.cib,
-      edits.cib,
-    );
+    const wanted = found.ids.filter((id) => !this.abandoned.has(id));
+    if (wanted.length === 0) return false;
+    await dryRun().catch((error: unknown) => {
+      if (!mayBeOutdated(error)) throw error;
+    });
+    const ids = await this.spare(wanted, found.cib, edits.cib);
     if (ids.length === 0) return false;
     const [{ busyAmong, sentActionsWatch }, { foresee }, { waitForIdle }, { activeResources }] = await Promise.all([
       import('../../waiting/pending.js'),
@@ -130,9 +131,6 @@ export class OrderedRemoval {
       import('../../waiting/wait.js'),
       import('../../waiting/state.js'),
     ]);
-    await dryRun().catch((error: unknown) => {
-      if (!mayBeOutdated(error)) throw error;
-    });
     const activeIn = (cluster: Cluster): string[] => {
       const active = activeResources(cluster);
       return ids.filter((id) => active.has(id));
@@ -170,7 +168,7 @@ export class OrderedRemoval {
   /** @returns the resources that the policy lets stop first */
   private async spare(ids: readonly string[], before: Element, after: Element): Promise<readonly string[]> {
     const { sparesRemaining, waiter } = this.policy;
-    if (!sparesRemaining || ids.length === 0) return ids;
+    if (!sparesRemaining) return ids;
     const stop = await sparingStop(ids, before, after, waiter.now().getTime());
     // The links of an earlier stop are cut still, and only they are put back.
     if (this.hold.resources.length === 0) this.links = stop.links;
