@@ -2,7 +2,7 @@
 export { type Blamed, blame } from './journal/blame.js';
 export { changedIds } from './journal/changed-ids.js';
 export { dismissNotices, droppedChanges, droppedConfiguration, failedRollbacks } from './journal/dropped.js';
-export { baseOfExport, withRecordedBase } from './journal/exported.js';
+export { baseOfExport, recordedRootIn, withRecordedBase, withRecordedRoot } from './journal/exported.js';
 export { changeCount, gapAt, gapNotes, gapsIn, gapText } from './journal/gaps.js';
 export { type ChangeSubject, type PastChange, pastChanges } from './journal/objects.js';
 export { overwrittenSince } from './journal/overwritten.js';

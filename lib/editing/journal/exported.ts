@@ -1,7 +1,9 @@
 /** Finds the configuration that a CIB file was exported from, so that a push can merge it. */
 import { tryOrUndefined } from '../../../cib/result/error.js';
 import { parseLocalTime } from '../../../cib/time/wall-clock.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
+import { serialize } from '../../../cib/xml/serialize.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
 import { mergeConfigurations } from '../workspace/merge.js';
 import { configurationAt, entriesAfter, type Journal, revisionOf, versionsAround } from './past.js';
@@ -16,6 +18,25 @@ export const withRecordedBase = (text: string): string =>
       ` update-client="${client.replace(RECORD, '')} (exported at ${revision.join('.')})"`;
     return root.replace(/ update-client="([^"]*)"/, record);
   });
+
+const ROOT_RECORD = /<!-- exported from (<cib [^>]*>) -->/;
+const OF_LAST_CHANGE = ['admin_epoch', 'epoch', 'cib-last-written', 'update-origin', 'update-client'];
+
+/** A section has no attribute for the record. A comment after it is no part of the section, and so is never pushed. */
+export function withRecordedRoot(section: string, root: Element): string {
+  const record = new Element(
+    'cib',
+    Object.fromEntries(root.attributes().filter(([name]) => OF_LAST_CHANGE.includes(name))),
+  );
+  // A comment must not contain two hyphens in a row.
+  return `${section}<!-- exported from ${withRecordedBase(serialize(record)).replaceAll('--', '-&#45;')} -->\n`;
+}
+
+/** The root that `withRecordedRoot` has recorded. */
+export function recordedRootIn(text: string): Element | undefined {
+  const record = ROOT_RECORD.exec(text)?.[1];
+  return record === undefined ? undefined : tryOrUndefined(() => parseXml(record));
+}
 
 /** Each node writes `cib-last-written` in its own time zone, and zones differ by multiples of this. */
 const ZONE_STEP_S = 900;

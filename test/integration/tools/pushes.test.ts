@@ -130,6 +130,34 @@ for (const save of ['pcs cluster cib mine.xml', 'cibadmin -Q >mine.xml'])
       t.equal(await priority('db'), '1\n');
     });
 
+for (const [saved, pushed] of [
+  ['--config', '--config'],
+  ['--config', ''],
+  ['scope=resources', 'scope=resources'],
+])
+  t.test(`after cluster cib ${saved}, cib-push ${pushed} keeps a colleague's new resource`, async (t) => {
+    await configure();
+    const push = `pcs cluster cib-push $T/mine.xml ${pushed}`;
+    await must(`pcs cluster cib mine.xml ${saved}; crm configure primitive theirs ocf:own:Logged`);
+    t.match(await sh(push), { status: 1, output: 'has no new edits' });
+    await must(`sed -i 's/id="app"/& description="first"/' mine.xml; ${push}`);
+    t.match(await must('crm configure show app theirs'), /description=first.*primitive theirs/s);
+    await must(`sed -i s/first/second/ mine.xml; ${push}`);
+    t.match(await must('crm configure show app theirs'), /description=second.*primitive theirs/s);
+    // Without a later change, the file replaces its section.
+    await must(`pcs cluster cib mine.xml ${saved}; sed -i s/second/third/ mine.xml; ${push}`);
+    t.match(await must('crm configure show app'), 'description=third');
+    t.notMatch(await must('cibadmin -Q'), 'exported');
+  });
+
+t.test('a removal that the schema refuses announces no stop', async (t) => {
+  await configure('group g fs db', 'order o Mandatory: g app');
+  const { status, output } = await sh(`cibadmin --delete --xml-text '<group id="g"/>'`);
+  t.equal(status, 78);
+  t.notMatch(output, 'will stop');
+  t.same(actions(), ['']);
+});
+
 for (const scope of ['--config', 'scope=resources'])
   t.test(`cluster edit ${scope} keeps a change that a colleague makes meanwhile`, async (t) => {
     await configure();

@@ -3,13 +3,14 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { holdsIn, withoutStaleHolds } from '../../../cib/merge/holds.js';
-import { CibError, tryOrUndefined } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError, tryOrUndefined } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
-import { withRecordedBase } from '../../../lib/editing/journal.js';
+import { liveSource } from '../../../lib/clients/cib/client.js';
+import { recordedRootIn, withRecordedBase, withRecordedRoot } from '../../../lib/editing/journal.js';
 import type { RemovalPolicy } from '../../../lib/editing/transaction.js';
 import { readPlainText } from '../../../lib/os/fs/text.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
@@ -69,6 +70,9 @@ function parseTarget(words: readonly string[], context: PcsContext, names: reado
 export async function showCib(words: readonly string[], context: PcsContext): Promise<PcsResult | undefined> {
   const { file, scope } = parseTarget(words, context, ['scope']);
   const scopeArgs = scope === undefined ? [] : ['--scope', scope];
+  const isRecorded = file !== undefined && !context.env['CIB_file'] && !context.env['CIB_shadow'];
+  // It is read first: a base that is newer than the section would make a push revert the change between them.
+  const root = isRecorded && scope !== undefined ? await queryRoot(context) : undefined;
   const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--local', '--query', ...scopeArgs]);
   if (status !== 0) {
     const missing = status === 105 && scope !== undefined;
@@ -79,11 +83,18 @@ export async function showCib(words: readonly string[], context: PcsContext): Pr
   if (file === undefined) return { text: () => [output.trimEnd()] };
   if (context.has('dry-run')) return { text: () => [`The CIB would be written to '${file}'.`] };
   try {
-    writeDurably(file, context.env['CIB_file'] || context.env['CIB_shadow'] ? output : withRecordedBase(output));
+    writeDurably(file, root ? withRecordedRoot(output, root) : isRecorded ? withRecordedBase(output) : output);
   } catch (error) {
     throw new Refused(`Unable to write to file '${file}', ${reasonOf(error, file).split(':')[0]}`);
   }
   return undefined;
+}
+
+/** The root of the live CIB, without its children. */
+async function queryRoot(context: PcsContext): Promise<Element | undefined> {
+  const client = await context.cib().catch(ignoreCibError);
+  if (!client || !liveSource(client)) return undefined;
+  return (await client.call({ operation: 'query', options: { noChildren: true } }).catch(ignoreCibError))?.output;
 }
 
 /** `pcs cluster cib-push` */
@@ -106,7 +117,10 @@ async function push(words: readonly string[], context: PcsContext, exported?: El
   const merged = original && (await rebased(context, original, cib));
   if (merged) await patchCib(context, merged.before, merged.after, pushRemovalPolicy(context));
   else if (base === undefined) {
-    if (!(await mergePushed(context, cib, context.pushed, scope, exported))) await replace(context, file, scope);
+    const section = SCOPES.includes(cib.name) && (scope ?? cib.name) === cib.name ? cib.name : undefined;
+    const source = exported ?? (section === undefined ? undefined : recordedRootIn(readPlainText(file)));
+    if (!(await mergePushed(context, cib, context.pushed, scope ?? section, source)))
+      await replace(context, file, scope);
   } else if (!(await patch(context, ['--original', base, '--new', file], pushRemovalPolicy(context)))) {
     context.reports.info('The new CIB is the same as the original CIB, nothing to push.');
     return;

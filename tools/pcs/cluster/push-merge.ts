@@ -39,7 +39,7 @@ function editedBy(base: Element, file: Element, scope = 'configuration'): Elemen
 
 /**
  * Merges a file's edits with the cluster's later changes.
- * @param exported the CIB of which the file is an edited section
+ * @param exported the CIB of which the file is an edited section, or only its root
  * @returns false if the file can replace the configuration: nothing has changed since its export, or that is unknown
  * @throws Refused
  */
@@ -51,9 +51,11 @@ export async function mergePushed(
   exported?: Element,
 ): Promise<boolean> {
   const client = await context.cib().catch(ignoreCibError);
-  if (!client || !liveSource(client) || !(exported ?? file).child('configuration')) return false;
+  if (!client || !liveSource(client) || !(exported ?? file.child('configuration'))) return false;
   const journal = await readJournal(client, { configuration: true }).catch(ignoreCibError);
-  const base = exported ?? (journal && (await baseOfExport(journal, file, name).catch(ignoreCibError)));
+  const base = exported?.child('configuration')
+    ? exported
+    : journal && (await baseOfExport(journal, exported ?? file, name).catch(ignoreCibError));
   if (!journal || !base || isSameConfiguration(base, editedBy(base, journal.cib, scope))) return false;
   const [fileAdmin, fileEpoch] = versionOf(file, [0, 0, 0]);
   const [admin, epoch] = versionOf(journal.cib, [0, 0, 0]);
