@@ -89,6 +89,13 @@ const FILE = `primitive vip ocf:metronome:Dummy params password=\${PW} meta targ
 property fencing-enabled=false
 `;
 
+/** The secret of an unknown parameter would be refused before it reaches the cluster. */
+const AGENT = `#!/bin/sh
+[ "$1" = meta-data ] || exit 7
+echo '<resource-agent name="Pin"><version>1</version><parameters><parameter name="pin">
+  <content type="string"/></parameter></parameters><actions/></resource-agent>'
+`;
+
 const sample = (lines: Words, count: number): string[] =>
   Array.from({ length: scaled(count) }, () => random.pick(lines));
 
@@ -97,7 +104,8 @@ const leaksIn = (text: string): string[] => text.split('\n').filter((line) => LE
 t.test(`the console, the documents and the journal (SEED=${seed})`, async (t) => {
   const { directory, lab, sh } = await startLab(t, 1);
   await sh('crm configure property fencing-enabled=false');
-  await sh('crm configure primitive vip ocf:metronome:Dummy meta target-role=Stopped');
+  put(directory, { 'lab/ocf/resource.d/test/Pin': AGENT });
+  await sh('crm configure primitive vip ocf:test:Pin meta target-role=Stopped');
   // Only a secret that is new changes the CIB.
   const reset = 'resource secret vip delete pin';
   // A session remembers a secret, so each line has another.
