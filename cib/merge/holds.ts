@@ -62,6 +62,8 @@ export type HoldPurpose = 'cycle' | 'bounce' | 'removal';
 export const restartOf = (pair: Element): string | undefined =>
   isHeld(pair) ? tokenOf(pair)?.match(/^(?:cycle|bounce)-.*/)?.[0] : undefined;
 
+export const isOfRestart = (pair: Element): boolean => restartOf(pair) !== undefined;
+
 /** Whether the resources that stop for this hold keep their places. */
 export const keepsPlaces = (pair: Element): boolean => isHeld(pair) && tokenOf(pair)?.startsWith('bounce-') === false;
 
@@ -111,11 +113,11 @@ export function withoutHolds(cib: Element, isChosen: (pair: Element) => boolean,
   return copy;
 }
 
-/** What a command says when it prints a configuration without its holds, so that the text is safe to load later. */
+/** What a command says when it prints a configuration without the holds of restarts. */
 export function omittedHoldsText(cib: Element): string | undefined {
-  const ids = new Set(holdsIn(cib).flatMap((pair) => (isHeld(pair) && pair.parent?.parent?.id) || []));
+  const ids = new Set(holdsIn(cib).flatMap((pair) => (isOfRestart(pair) && pair.parent?.parent?.id) || []));
   if (ids.size === 0) return undefined;
-  return `the temporary stop of ${[...ids].join(', ')} is not shown: it belongs to a restart, deletion or rename`;
+  return `the temporary stop of ${[...ids].join(', ')} is not shown: it belongs to a restart`;
 }
 
 /** The ids of the pairs and bans that hold resources. */
@@ -139,8 +141,10 @@ export function withoutEndedHolds(before: Element, after: Element): Element {
   return withoutHolds(before, ({ id }) => !remaining.has(id));
 }
 
-/** A copy without the holds that have ended since it was made. If they were restored, they would stop their resources. */
-export function withoutStaleHolds(copy: Element, current: Element): Element {
-  const activeTokens = new Set(holdsIn(current).map((pair) => (hasPlaces(pair) ? undefined : tokenOf(pair))));
-  return withoutHolds(copy, (pair) => isTemporary(pair) && !activeTokens.has(tokenOf(pair)));
+/** Selects a copy's holds that have ended since it was made. If they were restored, they would stop their resources. */
+export function endedIn(current: Element): (pair: Element) => boolean {
+  const activeTokens = new Set(holdsIn(current).filter(isHeld).map(tokenOf));
+  return (pair) => isTemporary(pair) && !activeTokens.has(tokenOf(pair));
 }
+
+export const withoutStaleHolds = (copy: Element, current: Element): Element => withoutHolds(copy, endedIn(current));

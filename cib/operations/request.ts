@@ -106,7 +106,7 @@ export type Operation =
   /** Read or change the secrets. Only the daemon answers. */
   | 'secret'
   | 'noop'
-  /** The reply has `provisional` while a merge could drop the latest changes of the configuration. */
+  /** The reply has `provisional` while a merge could still replace the configuration. */
   | 'ping';
 
 export interface CallOptions {

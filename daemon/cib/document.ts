@@ -120,7 +120,7 @@ export class LiveDocument {
     const { request } = entry.job;
     if (request.operation === 'secret') return this.performSecret(entry);
     if (request.operation === 'ping')
-      return { kind: 'ok', version: this.cib.version, output: [serializePretty(this.pong())], change: undefined };
+      return { kind: 'ok', version: this.cib.version, output: [serializePretty(this.pong(entry))], change: undefined };
     if (request.operation === 'trial') return this.answerTrial(entry.job, pending);
     return this.performRequest(entry, request);
   }
@@ -238,10 +238,10 @@ export class LiveDocument {
     return { kind: 'error', error: new CibError('EIO', 'internal error') };
   }
 
-  private pong(): Element {
+  private pong({ isProvisional }: RequestEntry): Element {
     const pong = new Element('pong', { crm_feature_set: FEATURE_SET });
     for (const name of ['admin_epoch', 'epoch', 'num_updates']) pong.set(name, this.cib.root.get(name) ?? '0');
-    if (this.rank.lineage.quorateEpoch !== undefined) pong.set('provisional', 'true');
+    if (isProvisional || this.rank.lineage.quorateEpoch !== undefined) pong.set('provisional', 'true');
     return pong;
   }
 

@@ -163,7 +163,8 @@ export class Driver {
   }
 
   private answer(job: Job): void {
-    this.step({ kind: 'entry', entry: { kind: 'request', job, quorate: true, established: true } });
+    const isProvisional = job.request.operation === 'ping' && this.ordering.hasObjection;
+    this.step({ kind: 'entry', entry: { kind: 'request', job, quorate: true, established: true, isProvisional } });
   }
 
   /** The absent nodes may have reached a later term, so only a higher `admin_epoch` is sure to outrank their CIB. */

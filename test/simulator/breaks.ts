@@ -85,7 +85,7 @@ export const BREAKS: readonly Break[] = [
     file: `${CONTROLLER}/nodes/start-state.js`,
     from: '&& !isProvisional',
     to: '',
-    violation: /starts on \w+, which began in standby/,
+    violation: /the merge keeps the start state/,
   },
   {
     name: 'a write of the start state is final without a majority',

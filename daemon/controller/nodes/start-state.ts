@@ -23,7 +23,7 @@ export type StartStateEvent =
 
 export interface StandbyReading {
   readonly values: readonly string[];
-  /** A merge could still drop the CIB's latest changes. */
+  /** A merge could still replace the configuration. */
   readonly isProvisional: boolean;
 }
 

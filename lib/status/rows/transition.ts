@@ -64,6 +64,6 @@ function withoutJoining(cluster: Cluster): Element {
 
 /** What a restart stops is about to start again. */
 function withoutRestarts(cluster: Cluster, cib: Element): Element {
-  const isOfRestart = (pair: Element): boolean => isHeld(pair) && !isRemovalHold(pair);
-  return holdsIn(cib).some(isOfRestart) && isStopping(cluster) ? withoutHolds(cib, isOfRestart) : cib;
+  const isReturning = (pair: Element): boolean => isHeld(pair) && !isRemovalHold(pair);
+  return holdsIn(cib).some(isReturning) && isStopping(cluster) ? withoutHolds(cib, isReturning) : cib;
 }

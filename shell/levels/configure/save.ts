@@ -1,4 +1,5 @@
 import { statSync } from 'node:fs';
+import { isTemporary } from '../../../cib/merge/holds.js';
 import { fromFileError } from '../../../cib/result/error.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { text as textShape } from '../../../lib/shape/shape.js';
@@ -33,7 +34,7 @@ export const SAVE = command({
     },
   },
   async run({ selectors, file }, session) {
-    const workspace = withHoldsReleased(await session.completed(await session.workspace()));
+    const workspace = withHoldsReleased(await session.completed(await session.workspace()), isTemporary);
     const xml = selectors[0] === 'xml';
     const text = xml
       ? (await import('./xml.js')).xmlOf(workspace, selectors.slice(1))

@@ -1,4 +1,4 @@
-import { isTemporary, omittedHoldsText, withoutHolds } from '../../../cib/merge/holds.js';
+import { isOfRestart, omittedHoldsText, withoutHolds } from '../../../cib/merge/holds.js';
 import { posixPattern } from '../../../cib/posix/pattern.js';
 import { resourcesOf } from '../../../cib/references/constraints.js';
 import { resourceView, sectionEntries } from '../../../cib/view/view.js';
@@ -59,12 +59,12 @@ const flatText = (values: readonly FlatValue[], paint: Paint): string =>
 const flatElements = ({ values }: FlatConfiguration): Element[] =>
   values.map((value) => new Element('value', { ...value }));
 
-/** Omit the temporary stops set by a restart or removal, which loading the text would make permanent. */
-export function withHoldsReleased(workspace: Workspace): Workspace {
-  const cib = withoutHolds(workspace.cib, isTemporary);
+/** Omits temporary stops, which loading the text would make permanent. */
+export function withHoldsReleased(workspace: Workspace, isChosen: (pair: Element) => boolean): Workspace {
+  const cib = withoutHolds(workspace.cib, isChosen);
   if (cib === workspace.cib) return workspace;
   if (!workspace.isChanged) return new Workspace(cib);
-  return Workspace.resumed(withoutHolds(workspace.base, isTemporary), cib, [...workspace.changed]);
+  return Workspace.resumed(withoutHolds(workspace.base, isChosen), cib, [...workspace.changed]);
 }
 
 /** The printer, and the selected objects in the user's preferred order. */
@@ -136,7 +136,7 @@ export const SHOW = command({
       .catch(async (error: unknown) => (await import('./stored.js')).storedConfiguration(session, error));
     const omitted = omittedHoldsText(stored.cib);
     if (omitted) session.say('warning', omitted);
-    const workspace = withHoldsReleased(stored);
+    const workspace = withHoldsReleased(stored, isOfRestart);
     const secrets = words.filter((text) => text.startsWith('obscure:')).map((text) => text.slice('obscure:'.length));
     const selectors = withSharedObjects(
       workspace,

@@ -150,6 +150,17 @@ for (const [saved, pushed] of [
     t.notMatch(await must('cibadmin -Q'), 'exported');
   });
 
+t.test('the push of a section that a colleague has deleted since is refused', async (t) => {
+  await configure('tag web app');
+  await must(
+    `pcs cluster cib mine.xml scope=tags; cibadmin --delete --xpath //tags; sed -i s/'"app"'/'"db"'/ mine.xml`,
+  );
+  t.match(await sh('pcs cluster cib-push $T/mine.xml scope=tags'), {
+    status: 1,
+    output: 'conflicts with later changes',
+  });
+});
+
 t.test('a removal that the schema refuses announces no stop', async (t) => {
   await configure('group g fs db', 'order o Mandatory: g app');
   const { status, output } = await sh(`cibadmin --delete --xml-text '<group id="g"/>'`);

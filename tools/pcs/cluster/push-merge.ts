@@ -31,7 +31,8 @@ function editedBy(base: Element, file: Element, scope = 'configuration'): Elemen
     const old = sectionIn(cib, scope);
     const position = old && configuration.children.indexOf(old);
     old?.remove();
-    configuration.insert((sectionIn(file, scope) as Element).clone(), position ?? configuration.children.length);
+    const section = sectionIn(file, scope);
+    if (section) configuration.insert(section.clone(), position ?? configuration.children.length);
   }
   cib.append(new Element('status'));
   return cib;

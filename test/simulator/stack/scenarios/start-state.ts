@@ -71,6 +71,37 @@ const keepsChoice = (state: string): Scenario => ({
   },
 });
 
+/** The node starts with a majority that lacks the latest change, which puts it online. */
+const joinsProvisionally = (wasInStandby: boolean): Scenario => ({
+  async play(run) {
+    const { site } = run;
+    const node = await prepare(run, 'standby');
+    if (wasInStandby) {
+      site.boot(node);
+      await merge(run);
+      assert.equal(await standbyOn(run, node), 'on');
+      await stop(run, node);
+    }
+    const [first, last] = site.nodelist.filter((other) => other !== node) as [Member, Member];
+    await stop(run, first);
+    site.boot(first, false);
+    await run.pass(30_000);
+    void site.change(site.machines.get(last.id), standby(node, false));
+    await run.pass(5000);
+    await stop(run, last);
+    site.powerOff(first.name);
+    site.switchFaults.failing = 1;
+    for (const each of [node, first]) site.boot(each);
+    await run.pass(30_000);
+    assert.equal(await standbyOn(run, node), 'on');
+    site.bootAll();
+    await run.pass(30_000);
+    site.bootAll();
+    await merge(run);
+    assert.equal(await standbyOn(run, node), 'on', 'the merge keeps the start state');
+  },
+});
+
 const FORCE = { canCreate: true, withoutQuorum: true };
 const IGNORES_QUORUM: Partial<Features> = { fencing: 'none', options: { 'no-quorum-policy': 'ignore' } };
 
@@ -98,29 +129,8 @@ export const START_STATE: Readonly<Record<string, Scenario>> = {
       assert.equal(await standbyOn(run, node), 'on');
     },
   },
-  'a merge does not drop a start state that a majority has written provisionally': {
-    async play(run) {
-      const { site } = run;
-      const node = await prepare(run, 'standby');
-      const [first, last] = site.nodelist.filter((other) => other !== node) as [Member, Member];
-      await stop(run, first);
-      site.boot(first, false);
-      await run.pass(30_000);
-      void site.change(site.machines.get(last.id), parameter('b', 2));
-      await run.pass(5000);
-      await stop(run, last);
-      site.powerOff(first.name);
-      site.switchFaults.failing = 1;
-      for (const each of [node, first]) site.boot(each);
-      await run.pass(30_000);
-      assert.equal(await standbyOn(run, node), 'on');
-      site.bootAll();
-      await run.pass(30_000);
-      site.bootAll();
-      await merge(run);
-      assert.equal(await standbyOn(run, node), 'on');
-    },
-  },
+  'a merge does not drop a start state that a majority has written provisionally': joinsProvisionally(false),
+  'a merge does not drop a start state that an outdated CIB had already': joinsProvisionally(true),
   'without fencing, a merge does not drop a start state that one of two nodes has written': {
     features: { nodes: 2, fencing: 'none' },
     async play(run) {

@@ -25,6 +25,7 @@ async function restarted(whileHeld: (cluster: SteppedCluster) => Promise<unknown
 for (const [save, restore] of [
   [`crm configure save ${file}`, `crm configure load update ${file}`],
   [`crm configure save xml ${file}`, `crm configure load xml replace ${file}`],
+  [`pcs cluster cib ${file}`, `crm configure load xml replace ${file}`],
   [`pcs cluster cib ${file}`, `pcs cluster cib-push ${file} --config`],
   [`pcs cluster cib ${file} scope=resources`, `pcs cluster cib-push ${file} scope=resources`],
 ] as const) {
@@ -49,6 +50,14 @@ for (const line of [
     t.match(output, 'Started', 'and has the earlier role');
     t.match(output, /temporary stop of a, b is not shown/);
   });
+
+t.test('the hold that a killed restart of 0.8.0 has left is shown, so that loading it starts nothing', async (t) => {
+  const pair = '<nvpair id="p.held-for-restart-4-was-unset" name="target-role" value="STOPPED"/>';
+  const held = primitive('a', `<meta_attributes id="m">${pair}</meta_attributes>`);
+  const cluster = new SteppedCluster(directory, onlineCib({ resources: held }));
+  for (const line of ['crm configure show', 'pcs resource config'])
+    t.match((await cluster.run(line)).output, 'STOPPED');
+});
 
 const pushed = await restarted(async (held) => {
   await held.run(`pcs cluster cib ${file}`);
