@@ -1,6 +1,6 @@
 /** Reads the statements of a file, an edited text or a script. */
 
-import { endedIn, holdsIn, releaseHolds } from '../../../cib/merge/holds.js';
+import { endedIn, holdsIn, isOfRestart, releaseHolds } from '../../../cib/merge/holds.js';
 import { CibError, inFile, throwAll } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -84,9 +84,9 @@ export async function readSources(
     for (const { located } of mistakes) session.say('warning', located);
     throw error;
   });
-  // XML has the ids that mark a hold.
+  // XML can bring back the hold of a restart. The DC would end it, and so start what the plan shows as stopped.
   if (sources.some(({ xml }) => xml))
-    releaseHolds(drafts.flatMap(({ element }) => holdsIn(element)).filter(endedIn(workspace.cib)));
+    releaseHolds(drafts.flatMap(({ element }) => holdsIn(element).filter(isOfRestart)).filter(endedIn(workspace.cib)));
   const old = mistakes.filter((error) => isInOldStatement(error, drafts, workspace));
   unlessForced(session)(
     mistakes.filter((error) => !old.includes(error)),

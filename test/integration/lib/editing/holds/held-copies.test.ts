@@ -57,6 +57,10 @@ t.test('the hold that a killed restart of 0.8.0 has left is shown, so that loadi
   const cluster = new SteppedCluster(directory, onlineCib({ resources: held }));
   for (const line of ['crm configure show', 'pcs resource config'])
     t.match((await cluster.run(line)).output, 'STOPPED');
+  writeFileSync(file, serialize(cluster.root));
+  const empty = new SteppedCluster(directory, onlineCib({ resources: '' }));
+  t.match(await empty.run(`crm configure load xml replace ${file}`), { status: 0 });
+  t.match(empty.configuration, 'STOPPED');
 });
 
 const pushed = await restarted(async (held) => {
