@@ -31,9 +31,9 @@ export interface NodeSurvey {
 const UNKNOWN_COMMAND = 127;
 
 /** The release procedure raises this to the last release. */
-export const OLDEST_UPGRADABLE = '0.8.0';
+export const OLDEST_UPGRADABLE = '0.9.0';
 
-/** Its development builds, such as `0.8.0~dev+…`, precede a release. */
+/** Its development builds, such as `0.9.0~dev+…`, precede a release. */
 export function isUpgradable({ id }: Pick<NodeBuild, 'id'>): boolean {
   const [, release = '', development] = /^([\d.]+)([~-]dev)?/.exec(id) ?? [];
   return development ? isOlder(OLDEST_UPGRADABLE, release) : !isOlder(release, OLDEST_UPGRADABLE);
@@ -45,7 +45,7 @@ export function fullStopAdvice(running?: NodeBuild): string {
   return `Stop the cluster with '${crm} cluster stop --all', install the package on every node, and run 'crm cluster start --all'`;
 }
 
-/** @param subject such as `node1 runs 0.7.0` */
+/** @param subject such as `node1 runs 0.8.0` */
 export function notUpgradable(subject: string, running?: NodeBuild): CibError {
   const text = `${subject}, but a running cluster can switch only between ${OLDEST_UPGRADABLE} and later builds`;
   return new CibError('ENOTSUP', text, {}, [fullStopAdvice(running)]);

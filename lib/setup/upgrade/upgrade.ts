@@ -21,7 +21,14 @@ import { StackTools } from '../migration/stack.js';
 import { EMPTY_RECORD, finishNodes, healthyState, type Maintenance } from '../rolling/maintenance.js';
 import { importSecretsStep } from '../rolling/secrets.js';
 import { checkSbdWatchers } from '../sbd/watchers.js';
-import { isExecutable, type NodeBuild, previousBuild, savePreviousBuild, surveyNode } from './builds.js';
+import {
+  isExecutable,
+  type NodeBuild,
+  OLDEST_UPGRADABLE,
+  previousBuild,
+  savePreviousBuild,
+  surveyNode,
+} from './builds.js';
 import { checkUpgradable, installedBuild, planRestarts } from './plan.js';
 import { checkRemoteNodes } from './remote-nodes.js';
 import { batchSteps, finishSteps, localTools, stackOf } from './steps.js';
@@ -111,7 +118,7 @@ async function plan(
     if (!isBack) await requireFenceTargets(cib, agentCatalog(env));
     const unknown = await checkRemoteNodes(unpack(cib, { now: now().getTime() }), target, env);
     if (unknown.length > 0)
-      setup.note(`Could not ask ${unknown.join(', ')} for their version, which must be 0.8.0 or later`);
+      setup.note(`Could not ask ${unknown.join(', ')} for their version, which must be ${OLDEST_UPGRADABLE} or later`);
   }
   if (batches.length > 0)
     setup.note(`Plan: start ${target.id} on ${batches.map((batch) => batch.join(' + ')).join(', then ')}`);
