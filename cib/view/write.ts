@@ -6,7 +6,7 @@ import { liveFinder } from '../references/finder.js';
 import { targetsOf } from '../references/names.js';
 import { scoreOf } from '../rules/nvpairs.js';
 import { resolveReference } from '../rules/reference.js';
-import { type Element, positionOf, rootOf } from '../xml/element.js';
+import { Element, positionOf, rootOf } from '../xml/element.js';
 import type { Definition } from './setting.js';
 import { settingsOf } from './settings.js';
 
@@ -182,4 +182,13 @@ export function unusedId(taken: readonly Element[] | Ids, usualId: string): stri
   let id = usualId;
   for (let count = 0; isTaken(id); count++) id = `${usualId}-${count}`;
   return id;
+}
+
+/** For a copy that is only scheduled: adds a set that takes precedence over all others, also over those with a rule. */
+export function overrideMeta(resource: Element, values: Readonly<Record<string, string>>): void {
+  const id = `${resource.id}-override-${resource.children.length}`;
+  const pairs = Object.entries(values).map(
+    ([name, value]) => new Element('nvpair', { id: `${id}-${name}`, name, value }),
+  );
+  resource.append(new Element('meta_attributes', { id, score: 'INFINITY' }, pairs));
 }

@@ -2,15 +2,26 @@
 
 export { constraintFor, locationsIn, type Preference, removedConstraints } from './locations/constrain.js';
 export { endOf, InvalidLifetime } from './locations/lifetime.js';
-export { type CheckedMove, checkMove, clearMove, type MoveObstacle, MoveRefused } from './locations/move-and-clear.js';
+export {
+  type CheckedMove,
+  checkMove,
+  clearMove,
+  type MoveObstacle,
+  MoveRefused,
+  type Placing,
+} from './locations/move-and-clear.js';
 export { NodeRequired, planBan, planClear, planMove, type RelocationPlan, type State } from './locations/plan.js';
 export {
+  checkRelocation,
   constraintsFor,
   isAt,
+  leadersOf,
   type PreferredPlace,
+  placeText,
   placingConstraints,
   preferredPlaces,
-  withStickiness,
+  withoutPlacing,
+  withoutStickiness,
 } from './locations/preferred.js';
 export {
   type Relocated,

@@ -12,19 +12,13 @@ import { type Element, equal } from '../../cib/xml/element.js';
 import type { Impact } from '../editing/impact.js';
 import { predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
-import {
-  expectationsMetBy,
-  instancesInService,
-  instancesNamed,
-  isMet,
-  type ResourceExpectation,
-} from '../services/presence.js';
-import { willRun } from '../services/wanted.js';
+import { type Demand, nameOf as demanded, toRun, workingCount } from '../services/demands.js';
+import { instancesNamed } from '../services/presence.js';
 import type { Goal } from '../waiting/waiting.js';
 import { pendingActions, resourcesInFlight } from '../waiting/waiting.js';
-import { type Excuse, excuseOfAbsence, excuseOfChange, leftDownBy, newlyWanted, plannedOutages } from './outages.js';
 import type { OperationRecord } from './records.js';
 import { recordedFailures } from './records.js';
+import { type Required, requiredAfter } from './required.js';
 import type { ResultLog } from './result-log.js';
 
 /** What a command has done. */
@@ -45,7 +39,7 @@ export interface Written {
   readonly declared?: readonly string[] | undefined;
 }
 
-export interface Expectation {
+export interface Expectation extends Required {
   readonly before: Cluster;
   readonly impact: Impact | undefined;
   /** The new configuration with the earlier status. */
@@ -54,16 +48,10 @@ export interface Expectation {
   readonly goals: readonly Goal[];
   readonly absent: readonly string[];
   readonly joining: readonly string[];
-  /** What ran before, under its new id. */
-  readonly ran: readonly ResourceExpectation[];
-  /** Those of them that were neither starting, nor about to stop, nor failing again and again. */
+  /** The primitives that ran before, and were neither starting, nor about to stop, nor failing again and again. */
   readonly worked: ReadonlySet<string>;
-  /** The primitives that the start of a stopped cluster should bring up. */
-  readonly woken: readonly string[];
-  /** Whether the change may leave a resource down that it stops. */
-  readonly mayStop: Excuse;
-  /** The primitives that it may not, and certainly does. */
-  readonly doomed: ReadonlySet<string>;
+  /** What the start of a stopped cluster should bring up. */
+  readonly woken: readonly Demand[];
   /** The primitives for which the change causes an action, probes and monitors included. */
   readonly scope: ReadonlySet<string>;
   /** Those whose history it erases. */
@@ -94,12 +82,13 @@ const nameOf = ({ resource }: Action): string => withoutInstance(resource?.id ??
 export const busyIn = (cluster: Cluster): Set<string> =>
   new Set([...pendingActions(cluster).map(nameOf), ...resourcesInFlight(cluster)]);
 
-/** @param judged those of the command's goals that the verdict covers */
+/** @param goals those of the command's goals that the verdict covers */
 export async function expectationOf(
   log: ResultLog,
   written: Written,
-  judged: readonly Goal[],
+  goals: readonly Goal[],
   now: number,
+  isRestricted?: () => Promise<boolean>,
 ): Promise<Expectation> {
   const { edits, first = edits, absent = [], joining = [] } = written;
   const whole = (cib: Element): Element => withStatus(cib, log.before.child('status'));
@@ -111,13 +100,14 @@ export async function expectationOf(
   const after = change ? await scheduleConfigured(change.cib, now) : before;
   const impact = written.impact ?? (first && (await predictEdits(withState(first), log.client, now)));
   const planned = new Set(impact?.effects.flatMap(({ subject, blocked }) => (blocked ? [] : withoutInstance(subject))));
+  const required = await requiredAfter({ before, after, edits, impact, absent, isRestricted });
   // The command's own goals speak for their members.
   const requested = (written.goals ?? []).flatMap((goal) =>
     goal.kind === 'start' ? instancesNamed(after, goal.id) : [],
   );
-  const covered = new Set([...planned, ...withinAll(requested).map(({ id }) => withoutInstance(id))]);
-  const unstarted = newlyWanted(before, after, edits, covered);
-  const goals = [...judged, ...unstarted.map((id): Goal => ({ kind: 'start', id }))];
+  const covered = new Set(withinAll(requested).map(({ id }) => withoutInstance(id)));
+  const isOpen = ({ id, isNew }: Demand): boolean => !(isNew && covered.has(id));
+  const demands = required.demands.filter(isOpen);
   const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
   const busy = busyIn(before);
   const changed = new Set(redefined(before, after));
@@ -126,18 +116,19 @@ export async function expectationOf(
   );
   const failing = new Set(relapses.map(operationOf));
   const probed = new Set(edits?.erased?.map(({ resource }) => withoutInstance(resource)));
-  const newIds = new Map(edits?.renames);
+  const formerIds = new Map(edits?.renames?.map(([from, to]) => [to, from]));
   const rebalanced = rebalancedStarts(before, after);
   const scope = new Set([
     ...[...planned, ...withNewActions(before, after)].filter((name) => !rebalanced.has(name)),
     ...withinAll(named).map(({ id }) => withoutInstance(id)),
+    ...demands.flatMap(({ id, isNew, count }) => (isNew && count > 0 ? id : [])),
     ...changed,
     ...probed,
   ]);
-  const renamed = (need: ResourceExpectation): ResourceExpectation => ({ ...need, id: newIds.get(need.id) ?? need.id });
-  const ran = expectationsMetBy(before).filter(({ id }) => isObservable(before, id, absent));
   const relapsing = new Set(relapses.map(({ resource }) => resource));
-  const worked = ran.filter((need) => isMet(before, need) && willRun(before, need) && !relapsing.has(need.id));
+  const worked = demands
+    .flatMap((demand) => (demand.isNew || demand.count === 0 ? [] : demanded(demand)))
+    .filter((id) => workingCount(before, toRun(formerIds.get(id) || id)) > 0 && !relapsing.has(id));
   const isColdStart = joining.length > 0 && !before.nodes.some(isReachable);
   return {
     before,
@@ -151,18 +142,14 @@ export async function expectationOf(
     busy,
     failing,
     after,
-    ran: ran.map(renamed),
-    worked: new Set(worked.map((need) => renamed(need).id)),
-    woken: isColdStart ? configuredPrimitives(before.cib).map(({ id }) => id) : [],
-    mayStop: absent.length > 0 ? excuseOfAbsence : excuseOfChange(before, after),
-    doomed: new Set(impact && (absent.length > 0 ? leftDownBy(impact) : plannedOutages(before, after, edits, impact))),
+    demands,
+    waiting: required.waiting.filter(({ demand }) => isOpen(demand)),
+    doomed: required.doomed,
+    worked: new Set(worked),
+    woken: isColdStart ? configuredPrimitives(before.cib).map(({ id }) => ({ id, count: 1, isNew: true })) : [],
     earlierRequests: log.earlierRequests,
   };
 }
-
-/** An unmanaged instance on a node that leaves keeps running, but the cluster no longer reports it. */
-const isObservable = (before: Cluster, id: string, absent: readonly string[]): boolean =>
-  instancesInService(before, id).some(({ primitive, place }) => primitive.managed || !absent.includes(place.name));
 
 function withNewActions(before: Cluster, after: Cluster): string[] {
   const keyOf = ({ key, node }: Action): string => `${key.replace(/:\d+/, '')} ${node?.name}`;

@@ -2,23 +2,22 @@ import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { runningOperations } from '../../cib/cluster/waits/operations.js';
-import { firstOf } from '../../cib/order/lists.js';
+import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Daemons } from '../command/daemons.js';
 import { overwrittenSince, revisionOf } from '../editing/journal.js';
-import { isMet, started } from '../services/presence.js';
-import { isHeld, willRun } from '../services/wanted.js';
+import { allowedBy, nameOf, toRun, willRun, workingCount } from '../services/demands.js';
+import type { Shortfall } from '../services/shortfalls.js';
+import { idsOf, OUTAGE_GRACE_MS, type Outage, outageLines, outageOf, unmet } from '../services/unmet.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../waiting/waiting.js';
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
-import { barredAmong, isExempt, isStoppedOnPurpose, type Outage, outageLines, toRun, unmet } from './outages.js';
+import { barredAmong } from './outages.js';
 import { type ActionResult, MAX_NAMED, type Outcome, shortened } from './outcome.js';
 import { fencedSince, fences, foundByProbes } from './placement.js';
 import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
 import type { ResultLog } from './result-log.js';
 
-/** How long an idle cluster may take to start or promote a resource: agents set scores in their monitors. */
-export const OUTAGE_GRACE_MS = 60_000;
 /** How long a change that goes through another daemon may take to reach the CIB. */
 export const REACTION_GRACE_MS = 3000;
 const MAX_QUOTED_FAILURES = 4 * MAX_NAMED;
@@ -30,6 +29,8 @@ interface FailedOperation extends Pick<OperationRecord, 'resource' | 'node' | 'a
 export interface FollowerContext extends Waiter, Pick<Daemons, 'attributes'> {
   /** The last lines that each operation printed. */
   outputsOf?(failures: FailedOperation[]): Promise<readonly { lines: readonly string[]; unavailable?: string }[]>;
+  /** Whether ACLs may hide a part of the CIB. */
+  isRestricted?(): Promise<boolean>;
   /** Whether the user no longer wants to wait for the verdict. */
   isInterrupted?(): boolean;
   /** Called for each action as it ends. */
@@ -51,6 +52,8 @@ export class Follower {
   /** The results that are shown. */
   readonly actions: ActionResult[] = [];
   readonly revision: string | undefined;
+  /** None for a command of several commits: undoing the last would restore a temporary change. */
+  readonly undo: string | undefined;
   private readonly fenced = new Set<string>();
   private overwriting: { readonly epoch: string | undefined; readonly problems: Promise<string[]> } | undefined;
 
@@ -61,6 +64,7 @@ export class Follower {
     readonly context: FollowerContext,
   ) {
     this.revision = written.version && revisionOf(written.version);
+    this.undo = this.revision && !written.first ? `crm cib undo ${this.revision}` : undefined;
   }
 
   /**
@@ -73,7 +77,8 @@ export class Follower {
     context: FollowerContext,
     judged = written.goals ?? [],
   ): Promise<Follower> {
-    return new Follower(log, written, await expectationOf(log, written, judged, context.now().getTime()), context);
+    const expected = await expectationOf(log, written, judged, context.now().getTime(), context.isRestricted);
+    return new Follower(log, written, expected, context);
   }
 
   /** @param isHasty end at the first failure, while the cluster still tries other nodes */
@@ -94,9 +99,10 @@ export class Follower {
           return (name) => !(isStillBusy && expected.busy.has(name));
         }
         const { isOwn } = attribute(expected, log.results, cluster);
-        const isGoingDown = (id: string): boolean =>
-          expected.worked.has(id) && !willRun(cluster, { id }) && !isStoppedOnPurpose(cluster, toRun(id));
-        return (name) => isOwn(name) || isGoingDown(name) || (declared.has(name) && !isMet(cluster, toRun(name)));
+        const short = expected.demands.filter((each) => !willRun(cluster, allowedBy(cluster, each)));
+        const goingDown = new Set(short.map(nameOf).filter((name) => expected.worked.has(name)));
+        return (name) =>
+          isOwn(name) || goingDown.has(name) || (declared.has(name) && workingCount(cluster, toRun(name)) === 0);
       },
       graceMs: (cluster) => graceOf(judge(expected, log.results, cluster), expected, cluster),
     };
@@ -167,7 +173,7 @@ export class Follower {
     this.showResults();
     this.observe(cluster);
     const judgement = judge(expected, log.results, cluster);
-    const { failures, unrelated, problems, suspended, deviations, disturbances, isOwn } = judgement;
+    const { failures, unrelated, problems, suspended, deviations, disturbances, waiting, isOwn } = judgement;
     const overwritten = await this.overwritten(cluster);
     const isUnfinished = isTimeout || [...busyIn(cluster)].some(isOwn);
     const hasFailed = failures.length + overwritten.length > 0 || (!isTimeout && problems.length > 0);
@@ -178,10 +184,11 @@ export class Follower {
     const isCutShort = isUnfinished && !isTimeout && failures.length > 0;
     const earlier = new Set(recordedFailures(expected.before).map(({ key }) => key));
     const earlierFailures = recordedFailures(cluster).flatMap((each) => (earlier.has(each.key) ? resultOf(each) : []));
-    const stillDown = unmet(hasFailed ? [] : earlierFailures.map(({ resource }) => toRun(resource)), cluster);
+    const stillDown = unmet(cluster, hasFailed ? [] : earlierFailures.map(({ resource }) => toRun(resource))).outages;
     return {
       ...this.summary(verdict),
-      ...(outages.length > 0 && { outages: [...new Set(outages.map(({ id }) => id))], undo: undefined }),
+      ...(outages.length > 0 && { outages: idsOf(outages), undo: undefined }),
+      ...(waiting.length > 0 && { waits: waitsOf(waiting, cluster) }),
       ...(expected.probed.size > 0 && {
         found: foundByProbes(
           expected.before,
@@ -211,9 +218,9 @@ export class Follower {
     const unpromoted = recordedFailures(cluster)
       .filter(({ action, resource }) => action === 'promote' && declared.includes(resource))
       .map(({ resource }) => resource);
-    const needs = declared.map((name) => started(name, unpromoted.includes(name)));
+    const demands = declared.map((name) => ({ ...toRun(name, unpromoted.includes(name)), isNew: true }));
     return [
-      ...unmet(needs, cluster, isExempt),
+      ...unmet(cluster, demands).outages,
       ...barredAmong(
         declared.filter((name) => !unpromoted.includes(name)),
         cluster,
@@ -242,7 +249,7 @@ export class Follower {
     verdict: Outcome['verdict'],
   ): Pick<Outcome, 'verdict' | 'revision' | 'nodes' | 'actions' | 'undo' | 'fenced'> {
     const { revision } = this;
-    const undo = revision && verdict !== 'as-planned' && verdict !== 'elsewhere' && `crm cib undo ${revision}`;
+    const undo = verdict !== 'as-planned' && verdict !== 'elsewhere' && this.undo;
     const nodes = [...this.expected.absent, ...this.expected.joining];
     return {
       verdict,
@@ -289,14 +296,30 @@ export class Follower {
   }
 }
 
+/** The missing instances of a clone that the change itself has asked for go without saying. */
+function waitsOf(waiting: readonly Shortfall[], cluster: Cluster): NonNullable<Outcome['waits']> {
+  const waits = waiting
+    .filter(({ isRequested, count }) => !(isRequested && count > 0))
+    .map(({ demand, lifts, isRequested }) => ({
+      ...outageOf(cluster, demand),
+      reasons: lifts.map(({ text }) => text),
+      isRequested,
+    }));
+  return [...groupBy(waits, ({ state, reasons }) => String([state, reasons])).values()].map((same) => {
+    const { state, reasons, isRequested } = same[0] as (typeof same)[number];
+    return { resources: idsOf(same), state, reasons, requested: isRequested };
+  });
+}
+
 function graceOf(
   { failures, unrelated, outages, awaitsAgent, deviations, disturbances }: Judgement,
   { doomed, probed }: Expectation,
   cluster: Cluster,
 ): number {
   // What a probe has found stopped in maintenance mode stays down, and so do its dependants.
-  const isCertain = ({ id }: Outage): boolean => doomed.has(id) || (probed.size > 0 && isHeld(cluster, id));
-  if (failures.length > 0 || outages.some(isCertain)) return 0;
+  const demands = outages.map(({ demand }) => demand);
+  const isCertain = demands.some((each) => doomed.has(nameOf(each)));
+  if (failures.length > 0 || isCertain || (probed.size > 0 && unmet(cluster, demands).waiting.length > 0)) return 0;
   if (outages.length > 0 || awaitsAgent) return unrelated.length > 0 ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
   return deviations.length > 0 && disturbances.length === 0 ? REACTION_GRACE_MS : 0;
 }

@@ -8,27 +8,18 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { hasJoined, isReachable } from '../../cib/cluster/placement/instances.js';
 import { operationWaits } from '../../cib/cluster/waits/operations.js';
 import { isLasting } from '../../cib/cluster/waits/wait.js';
-import { instancesInService, type ResourceExpectation } from '../services/presence.js';
-import { awaitsTime, dependsOnAgents } from '../services/wanted.js';
-import type { Goal } from '../waiting/waiting.js';
+import { allowedBy, type Demand, nameOf, toRun, willRun, workingCount } from '../services/demands.js';
+import { absenceOf } from '../services/lifts.js';
+import { activeNodes } from '../services/presence.js';
+import type { Shortfall } from '../services/shortfalls.js';
+import { dependsOnAgents, outageLines, type Unmet, unmet } from '../services/unmet.js';
+import { enabledParts, type Goal } from '../waiting/waiting.js';
 import { type Expectation, isSpontaneous, loopingIn } from './expectation.js';
-import { isAsWritten, isDueToOthers, isRedefined, isReturning, isWithdrawn } from './others.js';
-import {
-  barredAmong,
-  type Excuse,
-  excuseOfStart,
-  isExempt,
-  isStoppedOnPurpose,
-  missOf,
-  type Outage,
-  outageLines,
-  toRun,
-  unmet,
-  withoutDormantNodes,
-} from './outages.js';
+import { isAsWritten, isRedefined, laterChanges } from './others.js';
+import { barredAmong, missOf } from './outages.js';
 import { fencedText, shortened } from './outcome.js';
-import { deviationsFrom, fencedSince, needsOfPlan } from './placement.js';
-import { type OperationRecord, recordedFailures } from './records.js';
+import { demandsOfPlan, deviationsFrom, fencedSince } from './placement.js';
+import { type OperationRecord, recordedFailures, repeats } from './records.js';
 
 export interface Attribution {
   /** Whether the change is responsible for what happens to a primitive. */
@@ -38,9 +29,8 @@ export interface Attribution {
   readonly failures: readonly OperationRecord[];
 }
 
-export interface Judgement extends Attribution {
+export interface Judgement extends Attribution, Unmet {
   readonly unrelated: readonly OperationRecord[];
-  readonly outages: readonly Outage[];
   /** The primitives whose planned action had not run when the cluster stopped managing them. */
   readonly suspended: readonly string[];
   /** A start is missing, but an agent that the change has started may still allow it. */
@@ -115,55 +105,66 @@ export function attribute(expected: Expectation, results: readonly OperationReco
   };
 }
 
+/** The demands that a change answers for, and that neither it nor another actor excuses. */
+function unmetIn(
+  expected: Expectation,
+  results: readonly OperationRecord[],
+  cluster: Cluster,
+  isOwn: Attribution['isOwn'],
+): Unmet {
+  const { impact, demands, busy, worked, woken, absent, probed, waiting } = expected;
+  const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
+  const answersFor = (name: string): boolean =>
+    worked.has(name) || (isOwn(name) && (planned.has(name) || !busy.has(name)));
+  // The cluster is moving or recovering it. A recovery after which it has failed again may never end.
+  const isReturning = (demand: Demand, name = nameOf(demand)): boolean =>
+    !isOwn(name) &&
+    willRun(cluster, demand) &&
+    !repeats(results.filter((each) => each.failed && each.resource === name));
+  const promised = impact ? demandsOfPlan(impact).filter(({ id }) => isOwn(id)) : [];
+  const due = [...demands.filter((each) => each.isNew || answersFor(nameOf(each))), ...promised].filter(
+    (each) => workingCount(cluster, each) >= each.count || !isReturning(each),
+  );
+  // No copy of the CIB could show beforehand what waits once nodes have left, or what a probe finds stopped.
+  const mayWait = (demand: Demand): boolean =>
+    absent.length > 0 || (probed.has(nameOf(demand)) && !wasInterrupted(expected, results, nameOf(demand)));
+  const offline = cluster.nodes
+    .filter(({ kind, online }) => kind === 'cluster' && !online)
+    .map((node) => absenceOf(node));
+  const strict = due.filter((each) => !mayWait(each));
+  const parts = [
+    unmet(cluster, strict, laterChanges(expected, cluster), []),
+    unmet(cluster, due.filter(mayWait), laterChanges(expected, cluster)),
+    unmet(cluster, woken, offline),
+  ];
+  const added = [...due, ...woken].flatMap(({ id, isNew }) => (isNew ? id : []));
+  const isStillDown = ({ demand }: Shortfall): boolean => workingCount(cluster, demand) < demand.count;
+  return {
+    outages: [...parts.flatMap((part) => part.outages), ...barredAmong(added, cluster)],
+    waiting: [...waiting.filter(isStillDown), ...parts.flatMap((part) => part.waiting)],
+  };
+}
+
+const wasInterrupted = ({ before }: Expectation, results: readonly OperationRecord[], name: string): boolean =>
+  results.some(
+    ({ resource, node, action }) =>
+      resource === name && /^(stop|demote)$/.test(action) && activeNodes(before, name).includes(node),
+  );
+
 export function judge(expected: Expectation, results: readonly OperationRecord[], cluster: Cluster): Judgement {
-  const { before, impact, goals, busy, ran, worked, woken, mayStop } = expected;
+  const { impact, goals, busy, demands } = expected;
   const attribution = attribute(expected, results, cluster);
   const { isOwn } = attribution;
-  const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
-  const kept = ran.filter(({ id }) => !planned.has(id) && (worked.has(id) || (isOwn(id) && !busy.has(id))));
-  const promised = [...(impact ? needsOfPlan(impact).filter(({ id }) => isOwn(id)) : []), ...kept];
-  const stopped = ran.filter(({ id }) => planned.has(id) && (worked.has(id) || isOwn(id)));
-  const known = new Set(ran.map(({ id }) => id));
-  const added = promised.flatMap(({ id }) => (known.has(id) ? [] : id));
-  const unless =
-    (isAskedFor: Excuse): Excuse =>
-    (_, need) =>
-      isAskedFor(cluster, need) ||
-      isDueToOthers(expected, cluster, need) ||
-      awaitsTime(cluster, need.id) ||
-      (!isOwn(need.id) && isReturning(results, cluster, need));
-  const isStopped = withoutDormantNodes(before, isStoppedOnPurpose);
-  const wasInterrupted = ({ id }: ResourceExpectation): boolean =>
-    results.some(
-      ({ resource, node, action }) =>
-        resource === id &&
-        /^(stop|demote)$/.test(action) &&
-        instancesInService(before, id).some(({ place }) => place.name === node),
-    );
-  const isHeldDown = withoutDormantNodes(before, isExempt);
-  // Unless the cluster has stopped it, a probe has only found what was down already.
-  const isFoundHeld: Excuse = (now, need) =>
-    expected.probed.has(need.id) && !wasInterrupted(need) && isHeldDown(now, need);
-  const isDeferred: Excuse = (now, need) =>
-    (known.has(need.id) ? isStopped : isStoppedOnPurpose)(now, need) || isFoundHeld(now, need);
-  const outages = [
-    ...unmet(promised, cluster, unless(isDeferred)),
-    ...unmet(stopped, cluster, unless(withoutDormantNodes(before, mayStop))),
-    ...unmet(woken.map(toRun), cluster, unless(excuseOfStart)),
-    ...barredAmong([...added, ...woken], cluster),
-  ];
-  const down = new Set(outages.map(({ id }) => id));
+  const { outages, waiting } = unmetIn(expected, results, cluster, isOwn);
+  const down = new Set(outages.map(({ demand }) => nameOf(demand)));
   const counted = new Set(attribution.failures);
   for (const each of results) if ((each.isMasked || each.failed) && down.has(each.resource)) counted.add(each);
-  const surprises = kept
-    .filter(({ id }) => impact && isOwn(id) && !busy.has(id) && !down.has(id))
-    .filter(wasInterrupted);
+  const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
+  const surprises = [...new Set(demands.flatMap((each) => (each.count > 0 ? nameOf(each) : [])))]
+    .filter((id) => impact && isOwn(id) && !planned.has(id) && !busy.has(id) && !down.has(id))
+    .filter((id) => wasInterrupted(expected, results, id));
   const missed = down.size > 0 ? [] : goals.flatMap((goal) => judgeGoal(expected, goal, cluster) ?? []);
-  const isAwaited = (goal: Goal): boolean =>
-    goal.kind === 'start' &&
-    !expected.doomed.has(goal.id) &&
-    missOf(cluster, goal)?.isDeferred === false &&
-    dependsOnAgents(cluster, goal.id);
+  const unstarted = missed.flatMap(({ isFailure, parts }) => (isFailure ? parts : []));
   const texts = (isFailure: boolean): string[] =>
     missed.flatMap((each) => (each.isFailure === isFailure && each.text) || []);
   const deviations = impact ? deviationsFrom(impact, cluster, results, (name) => isOwn(name) && !down.has(name)) : [];
@@ -172,12 +173,13 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
     failures: [...counted],
     unrelated: results.filter((each) => each.failed && !each.isMasked && !counted.has(each)),
     outages,
-    awaitsAgent: Boolean(impact?.effects.length) && goals.some(isAwaited),
+    waiting,
+    awaitsAgent: Boolean(impact?.effects.length) && dependsOnAgents(cluster, unstarted),
     suspended: suspendedIn(expected, results, cluster).filter(isOwn),
     problems: [...outageLines(outages), ...shortened(texts(true))],
     deviations: [
       ...(deviations.length > 0 ? deviations : texts(false)),
-      ...surprises.map(({ id }) => `${id} was interrupted, which the plan did not foresee`),
+      ...surprises.map((id) => `${id} was interrupted, which the plan did not foresee`),
     ],
   };
 }
@@ -185,7 +187,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
 function suspendedIn({ impact }: Expectation, results: readonly OperationRecord[], cluster: Cluster): string[] {
   const unmanaged = new Set(primitivesOf(cluster).flatMap(({ id, managed }) => (managed ? [] : withoutInstance(id))));
   const done = new Set(results.flatMap((each) => (/^(?:stop|monitor|probe)$/.test(each.action) ? [] : each.resource)));
-  const due = impact ? needsOfPlan(impact).map(({ id }) => id) : [];
+  const due = impact ? demandsOfPlan(impact).map(({ id }) => id) : [];
   return [...new Set(due.filter((name) => unmanaged.has(name) && !done.has(name)))];
 }
 
@@ -193,12 +195,15 @@ function judgeGoal(
   expected: Expectation,
   goal: Goal,
   cluster: Cluster,
-): { text: string; isFailure: boolean } | undefined {
+): { text: string; isFailure: boolean; parts: Demand[] } | undefined {
   const miss = missOf(cluster, goal);
   if (!miss) return undefined;
-  if (miss.isDeferred) return { text: miss.text, isFailure: false };
-  return {
-    text: 'id' in goal ? `${miss.text} (see \`crm resource why ${goal.id}\`)` : miss.text,
-    isFailure: goal.kind !== 'start' || !isWithdrawn(expected, cluster, goal.id),
-  };
+  if (miss.isDeferred) return { text: miss.text, isFailure: false, parts: [] };
+  const parts = goal.kind === 'start' ? enabledParts(cluster, goal.id).map((id) => toRun(id)) : [];
+  const isWithdrawn =
+    parts.length > 0 &&
+    parts.every((part) => allowedBy(expected.after, part).count > 0) &&
+    unmet(cluster, parts, laterChanges(expected, cluster), []).outages.length === 0;
+  const text = 'id' in goal ? `${miss.text} (see \`crm resource why ${goal.id}\`)` : miss.text;
+  return { text, isFailure: !isWithdrawn, parts };
 }

@@ -32,6 +32,16 @@ const TRIAL_END = object({
   problems: list('problem', text()),
 });
 
+const WAIT = object({
+  resources: list('resource', text()),
+  state: text('Such as `not running` or `not promoted`'),
+  reasons: list('reason', text(), 'Such as `node1 is in standby`. Once all have ended, the resources run'),
+  requested: flag('The change itself, or a later one, has asked for all of them'),
+});
+
+export const waitText = ({ resources, state, reasons }: ValueOf<typeof WAIT>): string =>
+  `${state} while ${firstOf(reasons, MAX_NAMED, ' and ')}: ${firstOf(resources, MAX_NAMED)}`;
+
 export type Outcome = ValueOf<typeof OUTCOME_OUTPUT>;
 export const OUTCOME_OUTPUT = object(
   {
@@ -43,6 +53,7 @@ export const OUTCOME_OUTPUT = object(
     failures: actions('The failures that count against the change'),
     problems: list('problem', text(), 'What does not run, or what the cluster is still waiting for'),
     deviations: list('deviation', text(), 'Other differences from the plan, and what else happened meanwhile'),
+    waits: maybe(list('wait', WAIT, 'What is down, and is excused')),
     found: maybe(
       list('state', text(), 'After a cleanup or refresh: what the probes found, if the cluster had recorded otherwise'),
     ),
@@ -120,6 +131,7 @@ export function verdictLines(outcome: Outcome): string[] {
     ...shortened(outcome.found ?? []),
     ...failureLines(failures),
     ...problems,
+    ...shortened(outcome.waits?.map(waitText) ?? []),
     ...fenced,
     ...shortened(deviations.filter((line) => !fenced.includes(line))),
     ...named('failed before the change', earlierFailures),

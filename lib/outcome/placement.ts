@@ -5,13 +5,8 @@ import { instancesWithin, isInService } from '../../cib/cluster/placement/instan
 import { BOOT, FENCED_BOOT } from '../../cib/document/boots.js';
 import { groupBy } from '../../cib/order/lists.js';
 import type { Effect, Impact } from '../editing/impact.js';
-import {
-  expectationsMetBy,
-  instancesInService,
-  instancesNamed,
-  type ResourceExpectation,
-  started,
-} from '../services/presence.js';
+import { type Demand, demandsMetBy, nameOf, toRun } from '../services/demands.js';
+import { instancesInService, instancesNamed } from '../services/presence.js';
 import type { OperationRecord } from './records.js';
 
 const nodesOf = (cluster: Cluster, id: string, asPrimary: boolean): string[] =>
@@ -19,10 +14,10 @@ const nodesOf = (cluster: Cluster, id: string, asPrimary: boolean): string[] =>
 
 const isPromotion = ({ what }: Effect): boolean => what === 'Promote' || what === 'Re-promote';
 
-export const needsOfPlan = ({ effects }: Impact): ResourceExpectation[] =>
+export const demandsOfPlan = ({ effects }: Impact): Demand[] =>
   effects
     .filter(({ what, to, blocked }) => !blocked && what !== 'Stop' && to !== undefined)
-    .map((effect) => started(withoutInstance(effect.subject), isPromotion(effect)));
+    .map((effect) => toRun(withoutInstance(effect.subject), isPromotion(effect)));
 
 /** Whether a plan fences a node. */
 export const fences = (impact: Impact | undefined, node: string): boolean =>
@@ -68,8 +63,8 @@ export function deviationsFrom(
 
 /** A line for each resource that runs, or has its primary, on other nodes than before. */
 export const relocations = (before: Cluster, now: Cluster, isCompared: (name: string) => boolean): string[] =>
-  expectationsMetBy(before).flatMap(({ id: name, role }) => {
-    const asPrimary = role === 'promoted';
+  [...groupBy(demandsMetBy(before), nameOf)].flatMap(([name, demands]) => {
+    const asPrimary = demands.some(({ isPromoted }) => isPromoted);
     const [earlier, later] = [before, now].map((cluster) => nodesOf(cluster, name, asPrimary).sort().join(', '));
     const hasMoved = isCompared(name) && later !== '' && later !== earlier;
     return hasMoved ? `${name} is now ${asPrimary ? 'promoted' : 'running'} on ${later} instead of ${earlier}` : [];

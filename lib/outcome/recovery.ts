@@ -7,11 +7,11 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { findRoute } from '../clients/controller/route.js';
 import { withClient } from '../clients/with-client.js';
-import { expectationsMetBy } from '../services/presence.js';
+import { demandsKeptBy, nameOf, toRun } from '../services/demands.js';
+import { OUTAGE_GRACE_MS, type Outage, outageLines, unmet } from '../services/unmet.js';
 import { awaitedLines, WaitTimeout } from '../waiting/waiting.js';
 import { isSpontaneous, loopingIn } from './expectation.js';
-import { type Follower, OUTAGE_GRACE_MS, REACTION_GRACE_MS } from './follower.js';
-import { type Outage, outageLines, toRun, unmet } from './outages.js';
+import { type Follower, REACTION_GRACE_MS } from './follower.js';
 import { type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
 import { relocations } from './placement.js';
 import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
@@ -48,10 +48,13 @@ export async function followRecovery(
     log.results
       .filter((each) => each.failed && own.has(each.resource) && !isSpontaneous(expected, each))
       .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
-  const needs = expectationsMetBy(expected.before);
-  if (kept.length > 0) needs.push(...outcome.failures.map(({ resource }) => toRun(resource)));
-  const outagesIn = (cluster: Cluster, isAffected = affected()): Outage[] =>
-    unmet(needs, cluster).filter(({ id }) => isAffected(id));
+  const demands = demandsKeptBy(expected.before);
+  if (kept.length > 0) demands.push(...outcome.failures.map(({ resource }) => toRun(resource)));
+  const outagesIn = (cluster: Cluster, isAffected = affected()): readonly Outage[] => {
+    const due = demands.filter((each) => isAffected(nameOf(each)));
+    // A resource that was down before the change, and has failed again, has not recovered either.
+    return unmet(cluster, [...due, ...failures(false).map(({ resource }) => toRun(resource))]).outages;
+  };
   const wait = (graceMs: (cluster: Cluster) => number): Promise<Cluster> =>
     follower.wait({ givesUp: () => repeats(failures(false)), awaits: affected, graceMs });
   const cleaned: OperationRecord[] = [];
@@ -77,7 +80,7 @@ export async function followRecovery(
       const isExplained = recordedFailures(now).some(({ resource }) => own.has(resource));
       return outagesIn(now).length === 0 ? 0 : isExplained ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
     });
-    problems.push(...outageLines(withFailing(outagesIn(cluster), failures(false), cluster)));
+    problems.push(...outageLines(outagesIn(cluster)));
     problems.push(...outageLines(await stillDownAmong(follower, bystanders)));
     remarks.push(...remainsOf(expected.before, cluster, failures(true), affected()));
   } catch (error) {
@@ -106,7 +109,7 @@ function bystandersOf({ log, expected }: Follower, { failures }: Outcome): Set<s
 }
 
 /** Waits until the cluster has recovered these resources, or one has failed twice more. */
-async function stillDownAmong(follower: Follower, ids: ReadonlySet<string>): Promise<Outage[]> {
+async function stillDownAmong(follower: Follower, ids: ReadonlySet<string>): Promise<readonly Outage[]> {
   if (ids.size === 0) return [];
   const { results } = follower.log;
   const known = results.length;
@@ -115,14 +118,10 @@ async function stillDownAmong(follower: Follower, ids: ReadonlySet<string>): Pro
     awaits: () => (id) => ids.has(id),
     graceMs: () => 0,
   });
-  return unmet([...ids].map(toRun), cluster);
-}
-
-/** A resource that was down before the change, and has failed again, has not recovered either. */
-function withFailing(outages: readonly Outage[], failures: readonly OperationRecord[], cluster: Cluster): Outage[] {
-  const names = new Set(failures.map(({ resource }) => resource));
-  for (const { id } of outages) names.delete(id);
-  return [...outages, ...unmet([...names].map(toRun), cluster)];
+  return unmet(
+    cluster,
+    [...ids].map((id) => toRun(id)),
+  ).outages;
 }
 
 /** How a recovered cluster differs from the one before the change. */

@@ -20,8 +20,9 @@ import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { revisionOf } from '../editing/journal.js';
 import { type RemovalPolicy, Transaction } from '../editing/transaction.js';
 import type { Edits } from '../editing/workspace.js';
+import { activeNodes, isBlocked } from '../services/presence.js';
 import { overlapText } from '../store/pending-confirmation.js';
-import { activeResources, busyAmong, type Waiter, waitUntil } from '../waiting/waiting.js';
+import { busyAmong, type Waiter, waitUntil } from '../waiting/waiting.js';
 import type { TrialEnd } from './outcome.js';
 
 export interface Rollback {
@@ -170,18 +171,19 @@ async function revert(rollback: Rollback): Promise<string[]> {
 async function refuseIfUnsafe(client: CibClient, wanted: Element, now: number): Promise<void> {
   const current = await queryCib(client);
   const before = await scheduleConfigured(current, now);
-  const active = activeResources(before);
-  const blocked = configuredPrimitives(current).flatMap(({ id }) => (active.get(id)?.isBlocked ? id : []));
+  const blocked = configuredPrimitives(current).flatMap(({ id }) => (isBlocked(before, id) ? id : []));
   const unmanaged = primitivesOf(before).filter(({ managed, removed }) => !managed && !removed);
   if (blocked.length + unmanaged.length === 0) return;
   const refuse = (ids: readonly string[], problem: string, remedy: string): void => {
-    const places = ids.map((id) => `${id} on ${[...(active.get(id)?.nodes ?? [])].join(', ')}`).join('; ');
+    const places = ids.map((id) => `${id} on ${activeNodes(before, id).join(', ')}`).join('; ');
     if (places) throw new CibError('EBUSY', `${problem}: ${places}; ${remedy}, and then run \`crm cib undo\``);
   };
   const after = await scheduleConfigured(withStatus(wanted, current.child('status')), now);
   const staying = new Set(configuredPrimitives(wanted).map(({ id }) => id));
   const fenced = after.nodes.filter(({ name, unclean }) => unclean && !findNode(before, name)?.unclean);
-  const unsafe = blocked.filter((id) => !staying.has(id) || fenced.some(({ name }) => active.get(id)?.nodes.has(name)));
+  const unsafe = blocked.filter(
+    (id) => !staying.has(id) || fenced.some(({ name }) => activeNodes(before, id).includes(name)),
+  );
   refuse(unsafe, 'blocked, and may still run', 'stop it by hand, clean it up');
   const orphans = (after.graph?.synapses ?? []).flatMap(({ action: { task, resource } }) =>
     task === 'stop' && resource?.removed ? withoutInstance(resource.id) : [],

@@ -13,6 +13,12 @@ export async function verdictOf(follower: Follower, checks: Checks, trial?: Tria
     const leftMs = deadline && Math.max(1, deadline - context.now().getTime());
     return follower.follow(leftMs && Math.min(leftMs, context.timeoutMs || leftMs), trial !== undefined);
   };
+  const overruled = ({ outages: _, ...outcome }: Outcome, verdict: Outcome['verdict'], problem: string): Outcome => ({
+    ...outcome,
+    verdict,
+    problems: [problem, ...outcome.problems],
+    undo: follower.undo,
+  });
   let outcome = await follow(trial?.deadlines?.actions);
   if (hasWorked(outcome) && (soakMs > 0 || probe) && !context.isInterrupted?.()) {
     try {
@@ -27,11 +33,6 @@ export async function verdictOf(follower: Follower, checks: Checks, trial?: Tria
   }
   if (!context.isInterrupted?.() || outcome.failures.length > 0) return outcome;
   return overruled({ ...outcome, problems: [], deviations: [] }, 'unknown', 'the command was interrupted');
-}
-
-function overruled({ outages: _, ...outcome }: Outcome, verdict: Outcome['verdict'], problem: string): Outcome {
-  const undo = outcome.revision && `crm cib undo ${outcome.revision}`;
-  return { ...outcome, verdict, problems: [problem, ...outcome.problems], undo };
 }
 
 /** A resource of the command's files that was failing before, and fails during the soak, has an outage of its own. */

@@ -1,15 +1,12 @@
 /** A cause, and what views derive from a list of them. `causes.ts` finds them. */
 
-import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Source } from '../../cib/cluster/model/score-trace.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import type { Obstacle } from './explain/explanation.js';
 
-type LocationKind = 'location' | 'attribute-rule' | 'time-rule' | 'relocation' | 'unfinished';
-
 export interface Cause {
   /** A `prerequisite` is a resource that has to start first. */
-  readonly kind: Obstacle['kind'] | Source | LocationKind | 'standby' | 'prerequisite';
+  readonly kind: Obstacle['kind'] | Source | 'standby' | 'prerequisite';
   readonly resource: string;
   /** The node that it excludes. Without one, it holds for all nodes. */
   readonly node?: string;
@@ -22,17 +19,6 @@ export interface Cause {
 
 /** The causes that lie in the state of a node, whatever the resource. */
 export const NODE_STATES: readonly Cause['kind'][] = ['node', 'standby', 'maintenance'];
-
-/** Whether a node would be left for the resource, if the selected causes were gone. */
-export function runsWithout(cluster: Cluster, causes: readonly Cause[], isGone: (cause: Cause) => boolean): boolean {
-  const allows = (node: string, cause: Cause): boolean => {
-    const { kind, because } = cause;
-    if ((cause.node ?? node) !== node) return true;
-    if (!because) return isGone(cause);
-    return kind === 'colocation' ? because.every((each) => allows(node, each)) : runsWithout(cluster, because, isGone);
-  };
-  return cluster.nodes.some(({ name }) => causes.every((cause) => allows(name, cause)));
-}
 
 /** The root causes first, then the dependencies that lead from them to the resource. */
 export const flattened = (causes: readonly Cause[]): Cause[] =>

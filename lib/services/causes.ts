@@ -2,20 +2,16 @@
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
-import { bundleOf, isGuest, isPrimitive } from '../../cib/cluster/model/relations.js';
-import type { Resource } from '../../cib/cluster/model/resource.js';
+import { bundleOf, isGuest } from '../../cib/cluster/model/relations.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import type { Source } from '../../cib/cluster/model/score-trace.js';
 import { findNode } from '../../cib/cluster/nodes.js';
-import { governorsOf } from '../../cib/cluster/placement/services.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
-import { groupBy } from '../../cib/order/lists.js';
 import { memoized } from '../../cib/order/memo.js';
-import { addNeeds, hasRoom } from '../scheduler/assignment/capacity.js';
 import { schedule } from '../scheduler/schedule.js';
 import { type Cause, NODE_STATES } from './cause.js';
-import { awaitsTimeRule, kindOf } from './cause-kinds.js';
 import { dependenciesOf } from './explain/chain.js';
+import { constraintOf } from './explain/edit.js';
 import type { NodeAccount, Part } from './explain/explanation.js';
 import { blockersOf, obstaclesOf } from './explain/obstacles.js';
 import { ruleFacts } from './explain/rule.js';
@@ -34,24 +30,8 @@ export const recordOf = memoized(
  */
 export function causesOf(cluster: Cluster, id: string, node?: string): Cause[] {
   const subject = subjectNamed(recordOf(cluster), id);
-  const causes = subject ? trace(subject, node, new Set()) : [];
-  const omitted = omittedNodes.get(cluster);
-  return omitted ? withoutCausesOn(causes, omitted) : causes;
+  return subject ? trace(subject, node, new Set()) : [];
 }
-
-const omittedNodes = new WeakMap<Cluster, ReadonlySet<string>>();
-
-/** A view of the cluster for questions about causes, in which these nodes are no place for any resource. */
-export function withoutNodes(cluster: Cluster, names: ReadonlySet<string>): Cluster {
-  const view = { ...recordOf(cluster), nodes: cluster.nodes.filter(({ name }) => !names.has(name)) };
-  omittedNodes.set(view, names);
-  return view;
-}
-
-const withoutCausesOn = (causes: readonly Cause[], nodes: ReadonlySet<string | undefined>): Cause[] =>
-  causes
-    .filter(({ node }) => !nodes.has(node))
-    .map((cause) => (cause.because ? { ...cause, because: withoutCausesOn(cause.because, nodes) } : cause));
 
 function trace(subject: Subject, node: string | undefined, seen: Set<string>): Cause[] {
   if (seen.has(subject.id)) return [];
@@ -68,11 +48,9 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
     .flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen))
     // The states of the nodes are reported once, with the first resource of the chain.
     .filter(({ kind }) => inherited.length === 0 || !NODE_STATES.includes(kind));
-  const own = [...withoutAbsentAttributes(subject, bans), ...(isUnpromoted ? promotionBans(subject) : [])];
+  const own = [...bans, ...(isUnpromoted ? promotionBans(subject) : [])];
   const causes = [...inherited, ...obstacles, ...own];
-  if (causes.every(({ kind }) => kind === 'ordering')) return causes.length > 0 ? causes : all;
-  // An action that waits for another one only passes a cause on.
-  return causes.map((cause) => (cause.kind === 'ordering' ? { ...cause, because: [] } : cause));
+  return causes.length > 0 ? causes : all;
 }
 
 /**
@@ -85,14 +63,6 @@ const missingGuestOf = ({ primitives }: Subject): string[] =>
     const isMissing = assigned && isGuest(assigned) && !assigned.remote.assigned && !bundleOf(each);
     return isMissing ? [assigned.remote.id, assigned.remote.container.id] : [];
   });
-
-/** A remote node that is offline has no attributes. A rule on them counts there only if it alone excludes another node. */
-function withoutAbsentAttributes({ resource: { cluster } }: Subject, bans: Cause[]): Cause[] {
-  const isRule = ({ kind }: Cause): boolean => kind === 'attribute-rule';
-  const isDecisive = [...groupBy(bans, ({ node }) => node).values()].some((same) => same.every(isRule));
-  const isAbsent = (node: Node | undefined): boolean => node?.remote !== undefined && !node.online;
-  return isDecisive ? bans : bans.filter((ban) => !(isRule(ban) && isAbsent(findNode(cluster, ban.node))));
-}
 
 /** @param followed the kinds of colocations that matter */
 function inheritedCauses(
@@ -140,24 +110,23 @@ const INDIRECT: readonly Source[] = ['colocation', 'dependent', 'limit', 'ticket
 function nodeCauses(subject: Subject, account: NodeAccount, hasOtherCause: boolean, seen: Set<string>): Cause[] {
   const { cluster } = subject.resource;
   const { resource, node, score, contributions, unavailable } = account;
-  if (score === undefined) {
-    const kind = awaitsTimeRule(subject) ? 'time-rule' : 'location';
-    return [{ kind, resource, node, text: hasOtherCause ? '' : 'no constraint allows it there' }];
-  }
+  if (score === undefined)
+    return [{ kind: 'location', resource, node, text: hasOtherCause ? '' : 'no constraint allows it there' }];
   const negative = contributions.filter((part) => part.score < 0 && part.source !== 'role' && part.source !== 'node');
   const infinite = negative.filter((part) => part.score <= -INFINITY_SCORE);
   const bans = score >= 0 ? [] : infinite.length > 0 || unavailable.length > 0 ? infinite : negative;
   const own = withoutRepeatedFailures(bans.filter(({ source }) => !INDIRECT.includes(source)));
   const parts = own.length + unavailable.length > 0 || hasOtherCause ? own : bans;
   const place = findNode(cluster, node) as Node;
-  // Without fencing, a remote node that is offline lacks even `#uname`.
-  const isMeant = (part: Part): boolean => place.attributes.has('#uname') || kindOf(cluster, part) !== 'location';
+  // A remote node that is offline has no attributes for a rule, and without fencing not even `#uname`.
+  const isMeant = ({ source, id = '' }: Part): boolean =>
+    !place.remote || place.online || source !== 'location' || !constraintOf(cluster.cib, id)?.child('rule');
   return [
     ...stateCauses(cluster, place, resource, seen),
     ...parts.filter(isMeant).map((part): Cause => {
       // A member also gets the colocations of later members.
       const because = part.source === 'colocation' ? causesIfDown(cluster, part.other, seen) : undefined;
-      return { kind: kindOf(cluster, part), resource, node, text: part.text, ...(because && { because }) };
+      return { kind: part.source, resource, node, text: part.text, ...(because && { because }) };
     }),
   ];
 }
@@ -167,7 +136,7 @@ const promotionBans = ({ id, resource: { cluster }, copies }: Subject): Cause[] 
   bansOn(copies)
     .filter(({ isOfPromotion }) => isOfPromotion)
     .map(({ node, location: { id: rule, constraint = rule } }) => ({
-      kind: kindOf(cluster, { source: 'location', id: rule }),
+      kind: 'location',
       resource: id,
       node,
       isOfPromotion: true,
@@ -182,20 +151,10 @@ function causesIfDown(cluster: Cluster, id: string | undefined, seen: Set<string
 /** A remote or guest node is unavailable if the resource that provides it does not run. */
 function stateCauses(cluster: Cluster, node: Node, resource: string, seen: Set<string>): Cause[] {
   const because = causesIfDown(cluster, (node.remote?.container ?? node.remote)?.id, seen);
-  const states = statesOf(cluster, node).map((state) => ({
+  return statesOf(cluster, node).map((state) => ({
     ...state,
     ...(state.kind === 'node' && because?.length && { because }),
+    resource,
+    node: node.name,
   }));
-  const isTooSmall =
-    (node.standby || node.maintenance || because !== undefined) && !fitsOn(node, cluster.resourcesById.get(resource));
-  const shortage = isTooSmall ? [{ kind: 'utilization', text: 'insufficient capacity (utilization)' } as const] : [];
-  return [...states, ...shortage].map((cause) => ({ ...cause, resource, node: node.name }));
-}
-
-/** The scheduler checks only the capacity of available nodes. A member needs room for the earlier ones too. */
-function fitsOn(node: Node, primitive: Resource | undefined): boolean {
-  if (!primitive || primitive.cluster.options.placementStrategy === 'default') return true;
-  const needs = new Map<string, number>();
-  for (const each of governorsOf(primitive).filter(isPrimitive)) addNeeds(needs, each);
-  return hasRoom(node, needs);
 }

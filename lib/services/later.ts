@@ -1,15 +1,12 @@
-/** The later times at which the time rules on some resources have another result than now. */
+/** The later times at which the time rules on some services have another result than now. */
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import type { Resource } from '../../cib/cluster/model/resource.js';
-import { memoized } from '../../cib/order/memo.js';
+import { outermost } from '../../cib/cluster/model/relations.js';
 import { evaluateDate } from '../../cib/rules/date.js';
 import { passes } from '../../cib/rules/status.js';
 import { epochSeconds } from '../../cib/time/arithmetic.js';
 import { localFromEpoch } from '../../cib/time/local.js';
+import { sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import { schedule } from '../scheduler/schedule.js';
-import { constraintOf } from './explain/edit.js';
-import { familyOf } from './holds.js';
 
 /** A change beyond these limits is not found, so a wait for it counts as an outage. */
 const MAX_SAMPLES = 12_000;
@@ -17,25 +14,14 @@ const MAX_TIMES = 32;
 const WEEKLY_FIELDS: readonly string[] = ['id', 'seconds', 'minutes', 'hours', 'weekdays'];
 const DAY_SECONDS = 86_400;
 
-/** The cluster as the scheduler sees it at each of those times, with its present status. */
-export function* laterStates(cluster: Cluster, resources: readonly Resource[]): Iterable<Cluster> {
-  const rules = new Set(familyOf(resources).flatMap(({ locations }) => locations.map(({ id }) => id)));
-  const constraints = new Set([...rules].flatMap((id) => constraintOf(cluster.cib, id) ?? []));
-  const expressions = [...constraints].flatMap((each) => [...each.walk()].filter(isDate));
-  const { times, states } = cacheOf(cluster);
-  const key = expressions.map(({ id }) => id).join(' ');
-  const distinct = times.get(key) ?? distinctTimes(expressions, cluster);
-  times.set(key, distinct);
-  for (const time of distinct) {
-    const state = states.get(time) ?? schedule(cluster.cib, { now: 1000 * time, explain: true });
-    states.set(time, state);
-    yield state;
-  }
+/** @returns seconds since 1970 */
+export function laterTimes(cluster: Cluster, services: ReadonlySet<string>): number[] {
+  const own = cluster.locations.filter(({ resource }) => services.has(outermost(resource).id));
+  const ids = new Set(own.map(({ id, constraint = id }) => constraint));
+  const constraints = sectionEntries(cluster.cib, 'constraints').filter(({ id = '' }) => ids.has(id));
+  const expressions = constraints.flatMap((each) => [...each.walk()].filter(({ name }) => name === 'date_expression'));
+  return distinctTimes(expressions, cluster);
 }
-
-const isDate = ({ name }: Element): boolean => name === 'date_expression';
-
-const cacheOf = memoized((_: Cluster) => ({ times: new Map<string, number[]>(), states: new Map<number, Cluster>() }));
 
 /** @returns the first time of each combination of results but the present one, in seconds since 1970 */
 function distinctTimes(expressions: readonly Element[], { run, clock }: Cluster): number[] {

@@ -1,12 +1,11 @@
 /** Where a resource runs, and whether that is as expected. Goals, verdicts and `crm expect` all ask here. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { cloneOf, primitivesOf, withinAll } from '../../cib/cluster/model/relations.js';
+import { cloneOf, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { decisiveParts, type Instance, instancesWithin, isInService } from '../../cib/cluster/placement/instances.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { memoized } from '../../cib/order/memo.js';
-import { lastingExcess } from './excess.js';
 
 export interface Presence {
   readonly working: readonly Instance[];
@@ -60,17 +59,17 @@ export function isMet(cluster: Cluster, expectation: ResourceExpectation): boole
 export const instancesInService = (cluster: Cluster, id: string): Instance[] =>
   instancesNamed(cluster, id).flatMap(decisiveParts).flatMap(instancesWithin).filter(isInService);
 
-/** What a state fulfils: each primitive in service is started, or promoted, unless it stays active too often. */
-export const expectationsMetBy = (cluster: Cluster): ResourceExpectation[] =>
-  [...new Set(primitivesOf(cluster).flatMap(({ xml }) => xml.id ?? []))].flatMap((id) => {
-    const instances = instancesInService(cluster, id);
-    return instances.length === 0 || lastingExcess(instancesNamed(cluster, id)).length > 0
-      ? []
-      : started(
-          id,
-          instances.some(({ isPromoted }) => isPromoted),
-        );
-  });
+/** Where any part of a resource is not known to be stopped. Failed, starting and stopping instances count. */
+export const activeInstances = (cluster: Cluster, id: string): Instance[] =>
+  instancesNamed(cluster, id).flatMap(instancesWithin);
+
+export const activeNodes = (cluster: Cluster, id: string): string[] => [
+  ...new Set(activeInstances(cluster, id).map(({ place }) => place.name)),
+];
+
+/** After a failure, such as a failed stop with `on-fail=block`. */
+export const isBlocked = (cluster: Cluster, id: string): boolean =>
+  activeInstances(cluster, id).some(({ state, primitive }) => state === 'failed' && primitive.blocked);
 
 export const started = (id: string, asPrimary = false): ResourceExpectation => ({
   id,

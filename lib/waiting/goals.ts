@@ -3,9 +3,9 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { bundleOf, primitivesIn, primitivesOf } from '../../cib/cluster/model/relations.js';
 import { Role } from '../../cib/cluster/model/role.js';
-import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { targetRole } from '../../cib/cluster/target-role.js';
 import {
+  activeNodes,
   instancesNamed,
   isMet,
   isRunning,
@@ -38,9 +38,8 @@ export function missedGoal(cluster: Cluster, goal: Goal): string | undefined {
       return stopped.length > 0 ? `${stopped.join(', ')} did not start` : undefined;
     }
     case 'stop': {
-      if (isMet(cluster, { id: goal.id, kind: 'stopped' })) return undefined;
-      const instances = instancesNamed(cluster, goal.id).flatMap(instancesWithin);
-      return `${goal.id} did not stop on ${[...new Set(instances.map(({ place }) => place.name))].join(', ')}`;
+      const nodes = activeNodes(cluster, goal.id);
+      return nodes.length > 0 ? `${goal.id} did not stop on ${nodes.join(', ')}` : undefined;
     }
     case 'promote':
       return isMet(cluster, started(goal.id, true)) ? undefined : `${goal.id} was not promoted`;
@@ -56,7 +55,7 @@ export function missedGoal(cluster: Cluster, goal: Goal): string | undefined {
 }
 
 /** The ids of the primitives in a resource, up to a member that is disabled on its own. */
-function enabledParts(cluster: Cluster, id: string): string[] {
+export function enabledParts(cluster: Cluster, id: string): string[] {
   const [resource] = instancesNamed(cluster, id);
   if (!resource) return [];
   if (bundleOf(resource)) return [resource.xml.child('primitive')?.id ?? id];

@@ -8,6 +8,7 @@ import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { within, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import { findNode } from '../../cib/cluster/nodes.js';
 import { mayFindActive } from '../../cib/cluster/placement/probes.js';
 import { MAX_AWAITED_START_DELAY_MS, publishedActions } from '../../cib/cluster/waits/operations.js';
 import { waitLines, waitSummary } from '../../cib/cluster/waits/wait.js';
@@ -42,11 +43,10 @@ export const resourcesInFlight = (cluster: Cluster): string[] => [
   ...publishedActions(cluster).map(({ resource }) => withoutInstance(resource)),
 ];
 
-export function operationsInFlight({ cib, actions }: Cluster): Element[] {
+export function operationsInFlight(cluster: Cluster): Element[] {
   // History names the instances of anonymous clones without their numbers.
-  const postponed = new Set(actions.filter(isPostponed).flatMap(({ key }) => [key, key.replace(/:\d+/, '')]));
-  return operationsIn(cib).filter((entry) => {
-    if (exitOf(entry) !== Exit.unknown) return false;
+  const postponed = new Set(cluster.actions.filter(isPostponed).flatMap(({ key }) => [key, key.replace(/:\d+/, '')]));
+  return pendingEntries(cluster).filter((entry) => {
     if (entry.get('operation') !== 'monitor' || intervalOf(entry) === 0) return true;
     const key = entry.get('operation_key');
     return key === undefined || !(isEndedMonitor(entry) || postponed.has(key));
@@ -55,6 +55,15 @@ export function operationsInFlight({ cib, actions }: Cluster): Element[] {
 
 const operationsIn = (cib: Element): Element[] =>
   [...(cib.child('status')?.walk() ?? [])].filter(({ name }) => name === 'lrm_rsc_op');
+
+/** No result will come from a node that is offline. */
+const pendingEntries = (cluster: Cluster): Element[] =>
+  operationsIn(cluster.cib).filter(
+    (entry) => exitOf(entry) === Exit.unknown && findNode(cluster, nodeOf(entry))?.online !== false,
+  );
+
+const nodeOf = (element: Element | null): string | undefined =>
+  element ? (element.get('uname') ?? nodeOf(element.parent)) : undefined;
 
 /** By then the DC has seen a change, and has published the actions that it began before. */
 const PUBLICATION_MS = 8000;
@@ -99,9 +108,7 @@ export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
   const scheduled = pendingActions(cluster).filter(
     (action) => (cluster.safeguards && mayFindActive(action)) || !['monitor', 'delete'].includes(action.task),
   );
-  const running = operationsIn(cluster.cib).filter(
-    (entry) => exitOf(entry) === Exit.unknown && entry.get('operation') !== 'monitor',
-  );
+  const running = pendingEntries(cluster).filter((entry) => entry.get('operation') !== 'monitor');
   const published = publishedActions(cluster).filter(({ task }) => !['probe', 'monitor', 'delete'].includes(task));
   const names = new Set([
     ...scheduled.map(({ resource }) => withoutInstance(resource?.id ?? '')),

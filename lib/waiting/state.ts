@@ -1,9 +1,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
-import { instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { unpack } from '../../cib/cluster/unpack.js';
-import { groupBy } from '../../cib/order/lists.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
@@ -19,34 +17,6 @@ export async function stateIn(cib: Element, client: CibClient, now: Date): Promi
   if (client.backend === 'live') requireVisibleRoot(cib);
   const { root } = await upgradeConfigured(cib);
   return { cib, cluster: unpack(root, { now: now.getTime(), noCounts: true }) };
-}
-
-export interface Presence {
-  readonly nodes: ReadonlySet<string>;
-  /** The number of those on which no part of the resource has failed. */
-  readonly working: number;
-  /** It is blocked after a failure, such as a failed stop with `on-fail=block`. */
-  readonly isBlocked: boolean;
-  /** An active part is unmanaged or in maintenance mode. */
-  readonly isUnmanaged: boolean;
-}
-
-/** The resources of which any part is not stopped, by configured id. Failed, starting and stopping ones count. */
-export function activeResources({ resources }: Cluster): Map<string, Presence> {
-  const active = withinAll(resources).filter((each) => instancesWithin(each).length > 0);
-  return new Map([...groupBy(active, ({ xml, id }) => xml.id ?? id)].map(([id, copies]) => [id, presenceOf(copies)]));
-}
-
-function presenceOf(copies: readonly Resource[]): Presence {
-  const instances = copies.flatMap(instancesWithin);
-  const failed = instances.filter(({ state }) => state === 'failed');
-  const nodes = new Set(instances.map(({ place }) => place.name));
-  return {
-    nodes,
-    working: nodes.size - new Set(failed.map(({ place }) => place.name)).size,
-    isBlocked: failed.some(({ primitive }) => primitive.blocked),
-    isUnmanaged: instances.some(({ primitive }) => !primitive.managed),
-  };
 }
 
 /** The resources with these configured ids, and everything in them. */

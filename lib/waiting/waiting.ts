@@ -1,4 +1,5 @@
 /** Reads the state of resources, and waits until the cluster is idle or has reached a command's goal. */
+export { activeNodes, isBlocked } from '../services/presence.js';
 export * from './goals.js';
 export {
   awaitedLines,
@@ -9,7 +10,7 @@ export {
 } from './pending.js';
 export { type Phase, phaseTimeout } from './phase-timeout.js';
 export { lookup, type Match } from './resource-lookup.js';
-export { activeResources, currentState, stateIn, unmanagedPart } from './state.js';
+export { currentState, stateIn, unmanagedPart } from './state.js';
 export {
   DEFAULT_TIMEOUT_MS,
   NoDc,

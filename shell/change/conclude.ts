@@ -11,6 +11,7 @@ import {
   type Outcome,
   trialLines,
   verdictLines,
+  waitText,
 } from '../../lib/outcome/outcome.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
 import { followTrial } from '../../lib/outcome/trial.js';
@@ -133,6 +134,7 @@ async function waitAndJudge(session: Session, { log, written = {} }: LineChange)
     isGood = isSuccess(outcome);
     session.answer?.attach('outcome', outcome, OUTCOME_OUTPUT);
     if (outcome.verdict !== 'as-planned') session.say(isGood ? 'warning' : 'error', verdictLines(outcome).join('\n'));
+    else for (const wait of outcome.waits ?? []) if (!wait.requested) session.say('warning', waitText(wait));
   });
   return hasReached && isGood;
 }

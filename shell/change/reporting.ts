@@ -1,6 +1,7 @@
 /** What --follow and the prompt share. */
 
 import { withoutInstance } from '../../cib/cluster/find.js';
+import { isPartial } from '../../lib/clients/cib/restricted.js';
 import type { Effect } from '../../lib/editing/impact.js';
 import { revisionOf } from '../../lib/editing/journal.js';
 import type { Follower, FollowerContext } from '../../lib/outcome/follower.js';
@@ -21,6 +22,7 @@ export async function followerContext(
   return {
     ...(await waiterOf(session)),
     attributes: daemons.attributes,
+    isRestricted: () => isPartial(client, env),
     async outputsOf(failures) {
       const { failureOutputs } = await import('../../lib/history/live/outputs.js');
       return failureOutputs({ ...daemons, env, cib: async () => client }, failures);

@@ -54,9 +54,9 @@ export const SERVICE_BREAKS: readonly Break[] = [
   {
     name: 'deploy: a node in standby excuses a lack of capacity',
     story: 'deploy',
-    file: 'lib/services/causes.js',
-    from: 'const shortage = isTooSmall',
-    to: 'const shortage = false',
+    file: 'lib/services/shortfalls.js',
+    from: 'const helped = open.filter((demand) => willRun(lifted, demand));',
+    to: 'const helped = open;',
     violation: TOO_GOOD,
     seed: 3,
   },

@@ -89,6 +89,8 @@ export async function startMove(move: Move, state: State): Promise<CheckedMove> 
     const { cib } = await relocateAll(state, [{ ...move, action: 'move' }], move.now());
     if (error.obstacle === 'moves-back') throw new NeedsConstraint(mayReturn(id), move);
     if (error.obstacle === 'not-running') throw new NeedsConstraint(`${id} is not running.`, move);
+    if (error.obstacle === 'stops-others')
+      throw new NeedsConstraint(`Moving ${id} would leave ${error.others.join(', ')} down.`, move);
     const blocked = await blockedMoves(client, { base: state.cib, cib }, move.now().getTime());
     throw new CibError('EINVAL', blocked.join('\n') || `Unable to move ${id}, because of other constraints.`);
   });

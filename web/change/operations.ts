@@ -20,7 +20,7 @@ import type { Impact } from '../../lib/editing/impact.js';
 import { planOnNodes } from '../../lib/editing/impact.js';
 import { cleanup, nodeNamedIn, type Operation, resourceNamed, type State } from '../../lib/editing/operations.js';
 import { changeBy, errorOf, Transaction } from '../../lib/editing/transaction.js';
-import { activeResources, type Goal, stateIn, unmanagedPart } from '../../lib/waiting/waiting.js';
+import { activeNodes, type Goal, stateIn, unmanagedPart } from '../../lib/waiting/waiting.js';
 import { wordsOf } from './commands.js';
 import { endedRelocations, finishMove, startMove } from './moves.js';
 import { type ChangeRequest, isName, type OperationName, type OperationRequest } from './request.js';
@@ -63,7 +63,7 @@ const OPERATIONS: Readonly<Record<Exclude<OperationName, 'fence'>, Prepare>> = {
   },
   async restart({ cib, cluster }, { subject: id }, client, requester) {
     requireManaged(cluster, id);
-    if (!activeResources(cluster).has(id))
+    if (activeNodes(cluster, id).length === 0)
       throw new CibError('ENXIO', `${id} is not running anywhere and so cannot be restarted`);
     const texts: string[] = [];
     const send = async (): Promise<void> => {

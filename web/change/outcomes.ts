@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import { isPartial } from '../../lib/clients/cib/restricted.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { failureOutputs } from '../../lib/history/live/outputs.js';
 import type { Clock } from '../../lib/os/time/clock.js';
@@ -83,6 +84,7 @@ export class Outcomes {
       const follower = await Follower.of(log, written, {
         ...localDaemons(process.env, 'pcsd'),
         timeoutMs: TIMEOUT_MS,
+        isRestricted: () => isPartial(log.client, env),
         now: () => {
           if (!this.changes.has(id)) throw new CibError('ECANCELED');
           return new Date(this.clock.now());

@@ -11,6 +11,7 @@ import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import { primitivesOf } from '../model/relations.js';
 import type { Primitive } from '../model/resource.js';
+import { findNode } from '../nodes.js';
 import { findConfig } from '../operations/config.js';
 import { operationMeta } from '../operations/meta.js';
 import { onFailOf } from '../operations/on-fail.js';
@@ -37,9 +38,11 @@ export interface RunningOperation {
 export const delaysOf = ({ cib, dc }: Cluster): DelayNotice[] =>
   readDelays((cib.child('status')?.elements('node_state') ?? []).filter(({ id }) => id === dc?.id));
 
-/** The DC's slow actions. Pacemaker publishes none. */
+/** The DC's slow actions on the nodes that are online. Pacemaker publishes none. */
 export const publishedActions = (cluster: Cluster): ActionNotice[] =>
-  delaysOf(cluster).flatMap(({ action }) => action ?? []);
+  delaysOf(cluster).flatMap(({ action, nodes }) =>
+    action && findNode(cluster, nodes[0])?.online !== false ? action : [],
+  );
 
 /** The operations that have a pending entry, or that the DC has published; the oldest first. */
 export function runningOperations(cluster: Cluster): RunningOperation[] {

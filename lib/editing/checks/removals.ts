@@ -3,7 +3,6 @@ import { ignoreCibError } from '../../../cib/result/error.js';
 import { sectionIn, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
-import type { Presence } from '../../waiting/state.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import type { Workspace } from '../workspace/workspace.js';
 import type { FindingCode } from './codes.js';
@@ -23,22 +22,20 @@ export async function removalFindings(
   if (!liveSource(client)) return [];
   const removed = removedIds(workspace);
   if (removed.length === 0) return [];
-  const { activeResources, currentState } = await import('../../waiting/state.js');
+  const { currentState } = await import('../../waiting/state.js');
+  const { activeInstances, activeNodes, isBlocked } = await import('../../services/presence.js');
   // The part of the CIB that an ACL user sees may not describe a cluster.
   const state = await currentState(client, now).catch(ignoreCibError);
   if (!state) return [];
   const { cluster } = state;
-  const active = activeResources(cluster);
   const { maintenanceMode, stopRemovedResources } = cluster.options;
   const leavesOrphans = maintenanceMode || !stopRemovedResources || isUnmanagedByDefault(workspace.cib, now);
-  const isLeft = ({ nodes }: Presence): boolean =>
-    leavesOrphans || [...nodes].every((node) => cluster.nodesByName.get(node.toLowerCase())?.maintenance);
   const findings = removed.flatMap((id): CheckFinding[] => {
-    const presence = active.get(id);
-    if (!presence) return [];
+    const instances = activeInstances(cluster, id);
+    if (instances.length === 0) return [];
     const ofCopy = leavesOrphans ? undefined : activeCopyFinding(workspace.base, id);
     if (ofCopy) return [ofCopy];
-    const nodes = [...presence.nodes].join(', ');
+    const nodes = activeNodes(cluster, id).join(', ');
     if (refusesRunning)
       return [
         {
@@ -46,13 +43,15 @@ export async function removalFindings(
           object: id,
         },
       ];
-    if (presence.isBlocked) {
+    if (isBlocked(cluster, id)) {
       const text = `resource ${id} is blocked on ${nodes}, and removing it may get the node fenced; clean it up first`;
       return [{ ...refusal('removes-blocked', text), object: id }];
     }
     const running = `resource ${id} is running on ${nodes} and will be`;
-    if (isLeft(presence)) return [{ ...finding('removes-running', `${running} left as an orphan`), object: id }];
-    if (!presence.isUnmanaged) return [{ ...finding('removes-running', `${running} stopped`), object: id }];
+    if (leavesOrphans || instances.every(({ place }) => place.maintenance))
+      return [{ ...finding('removes-running', `${running} left as an orphan`), object: id }];
+    if (instances.every(({ primitive }) => primitive.managed))
+      return [{ ...finding('removes-running', `${running} stopped`), object: id }];
     const renamed = workspace.renames.find(([from]) => from === id)?.[1];
     const restart = renamed ? `; ${renamed} will not start while it is unmanaged` : '';
     const text = `${running} stopped although it is unmanaged or in maintenance, without waiting for its group or dependants${restart}; cluster-wide \`maintenance on\` prevents the stop`;

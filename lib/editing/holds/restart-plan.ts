@@ -1,14 +1,16 @@
 /** What a restart will stop and start. */
+import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { within } from '../../../cib/cluster/model/relations.js';
+import { isPrimitive, within, withinAll } from '../../../cib/cluster/model/relations.js';
 import type { HoldPurpose } from '../../../cib/merge/holds.js';
 import type { Version } from '../../../cib/operations/request.js';
 import { versionOf } from '../../../cib/patch/patchset.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { nodesByRole } from '../../services/presence.js';
+import { type Demand, demandsMetBy, instancesFor, nameOf, toRun } from '../../services/demands.js';
+import { activeNodes, nodesByRole } from '../../services/presence.js';
 import type { Phase } from '../../waiting/phase-timeout.js';
-import { activeResources, currentState, stateIn } from '../../waiting/state.js';
+import { currentState, partsOf, stateIn } from '../../waiting/state.js';
 import type { Impact } from '../impact/impact.js';
 import { foresee } from './foresee.js';
 import { BY_TARGET_ROLE, type HoldMethod } from './hold.js';
@@ -34,13 +36,15 @@ export interface RestartPlan extends RestartRequest {
   readonly before: Cluster;
   /** The resources themselves, and those that stop or are demoted with them. */
   readonly affected: readonly string[];
+  /** What has to run again. */
+  readonly demands: readonly Demand[];
 }
 
 export const purposeOf = ({ placesAnew }: RestartRequest): HoldPurpose => (placesAnew ? 'bounce' : 'cycle');
 
-export const primariesOf = (cluster: Cluster, id: string): number => nodesByRole(cluster, id).promoted.length;
+const primariesOf = (cluster: Cluster, id: string): number => nodesByRole(cluster, id).promoted.length;
 
-export const promotableIn = ({ resources }: Cluster): string[] =>
+const promotableIn = ({ resources }: Cluster): string[] =>
   resources.filter((top) => [...within(top)].some(({ promotable }) => promotable)).map(({ id }) => id);
 
 export async function planRestart(
@@ -54,15 +58,23 @@ export async function planRestart(
   const { cluster: held } = await foresee(client, heldCib, now.getTime());
   // Resources that would stop without the restart are not expected to start again.
   const { cluster: unheld } = await foresee(client, cib, now.getTime());
-  const without = activeResources(unheld);
-  const during = activeResources(held);
-  const stopping = [...activeResources(before).keys()].filter(
-    (id) => (during.get(id)?.nodes.size ?? 0) < (without.get(id)?.nodes.size ?? 0),
-  );
+  const stopping = withinAll(before.resources)
+    .flatMap(({ xml, id }) => xml.id ?? id)
+    .filter(
+      (id) => activeNodes(before, id).length > 0 && activeNodes(held, id).length < activeNodes(unheld, id).length,
+    );
   const demoted = promotableIn(before).filter((id) => primariesOf(held, id) < primariesOf(unheld, id));
   const affected = [...new Set([...stopping, ...demoted, ...request.ids])];
+  const names = new Set(partsOf(before, affected).flatMap(({ id, xml }) => [withoutInstance(id), xml.id]));
+  const requested = partsOf(before, request.ids)
+    .filter(isPrimitive)
+    .map(({ id }) => toRun(withoutInstance(id)));
+  const demands = [...demandsMetBy(unheld).filter((each) => names.has(nameOf(each))), ...requested].map((each) => ({
+    ...each,
+    count: Math.min(each.count, instancesFor(before, each).length),
+  }));
   const [adminEpoch, epoch, numUpdates] = versionOf(cib, [0, 0, 0]);
-  return { ...request, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected };
+  return { ...request, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected, demands };
 }
 
 /** The stops and the starts of a restart, as their net effects. It writes nothing. */

@@ -4,27 +4,23 @@ import { withoutInstance } from '../../../cib/cluster/find.js';
 import { Exit, isLastEntry } from '../../../cib/cluster/history/operation.js';
 import { exitOf } from '../../../cib/cluster/history/record.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { isClone, isPrimitive, outermost, topResource } from '../../../cib/cluster/model/relations.js';
+import { isPrimitive, outermost } from '../../../cib/cluster/model/relations.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { instancesNamed, type NodesByRole, nodesByRole } from '../../services/presence.js';
+import { nameOf } from '../../services/demands.js';
+import { requestsSince } from '../../services/lifts.js';
+import { activeNodes, instancesNamed, isBlocked, type NodesByRole, nodesByRole } from '../../services/presence.js';
+import { dependsOnAgents, OUTAGE_GRACE_MS, type Outage, unmet } from '../../services/unmet.js';
 import { busyAmong, historyOf } from '../../waiting/pending.js';
 import type { Phase } from '../../waiting/phase-timeout.js';
-import { activeResources, partsOf } from '../../waiting/state.js';
-import { type Waiter, WaitTimeout, waitForIdle, waitUntil } from '../../waiting/wait.js';
+import { partsOf } from '../../waiting/state.js';
+import { Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from '../../waiting/wait.js';
 import { delaysRestart } from '../impact/awaited.js';
 import { holdersIn } from './held.js';
 import { Hold } from './hold.js';
-import {
-  planRestart,
-  primariesOf,
-  promotableIn,
-  purposeOf,
-  type RestartPlan,
-  type RestartRequest,
-} from './restart-plan.js';
+import { planRestart, purposeOf, type RestartPlan, type RestartRequest } from './restart-plan.js';
 
 /** How long to wait for another command to release a hold that it took over, in case that command was killed. */
 const TAKEOVER_TIMEOUT_MS = 30_000;
@@ -72,16 +68,12 @@ async function stopAndStart(client: CibClient, waiter: Waiter, plan: RestartPlan
     ...waiter,
     timeoutMs: plan.announce?.(phase, affected) ?? waiter.timeoutMs,
   });
-  const wait = (limited: Waiter, orUntil: (cluster: Cluster) => boolean): Promise<Cluster> =>
-    waitForIdle(client, limited, { needsDc: true, orUntil });
-  const isStoppedOrBlocked = (cluster: Cluster): boolean => {
-    const active = activeResources(cluster);
-    return notStopped(plan, cluster).length === 0 || affected.some((id) => active.get(id)?.isBlocked);
-  };
-  const stopped = await wait(
-    announce('stop'),
-    (now) => !hold.isInForce(now.cib) || (isQuiet(now) && isStoppedOrBlocked(now)),
-  );
+  const isStoppedOrBlocked = (cluster: Cluster): boolean =>
+    notStopped(plan, cluster).length === 0 || affected.some((id) => isBlocked(cluster, id));
+  const stopped = await waitForIdle(client, announce('stop'), {
+    needsDc: true,
+    orUntil: (now) => !hold.isInForce(now.cib) || (isQuiet(now) && isStoppedOrBlocked(now)),
+  });
   if (hold.isReleased) throw new CibError('ECANCELED', 'the restart was interrupted');
   const wasOverridden = !hold.isInForce(stopped.cib);
   const stuck = wasOverridden ? [] : notStopped(plan, stopped);
@@ -90,9 +82,18 @@ async function stopAndStart(client: CibClient, waiter: Waiter, plan: RestartPlan
   }
   await hold.release();
   await waitForOtherHolds(client, waiter, ids);
-  const isBack = (now: Cluster): boolean =>
-    isQuiet(now) && startProblems(plan, now).length + notPromoted(plan, now).length === 0;
-  const after = await wait(announce('start'), isBack);
+  const idle = new Stopwatch(waiter);
+  const awaitsAgent = (now: Cluster): boolean =>
+    idle.since('idle') < OUTAGE_GRACE_MS &&
+    dependsOnAgents(
+      now,
+      outagesIn(plan, now).map(({ demand }) => demand),
+    );
+  const after = await waitForIdle(client, announce('start'), {
+    needsDc: true,
+    orUntil: (now) => isQuiet(now) && startProblems(plan, now).length === 0,
+    andUntil: (now) => !awaitsAgent(now),
+  });
   const skipped = wasOverridden ? idsIn(plan, after).filter((id) => keptRunning(plan, after, id)) : [];
   return {
     phase: 'start',
@@ -100,10 +101,7 @@ async function stopAndStart(client: CibClient, waiter: Waiter, plan: RestartPlan
       ...skipped.map((id) => ({ id, text: `${id} was not restarted: another command started it before it stopped` })),
       ...startProblems(plan, after),
     ],
-    warnings: [
-      ...notPromoted(plan, after).map((id) => `${id} was not promoted again: see \`crm resource why ${id}\``),
-      ...displaced(plan, after),
-    ],
+    warnings: displaced(plan, after),
   };
 }
 
@@ -121,36 +119,27 @@ function notStopped(plan: RestartPlan, cluster: Cluster): string[] {
   const { on } = plan;
   const ids = idsIn(plan, cluster);
   if (on?.promoted) return ids.filter((id) => nodesByRole(cluster, id).promoted.includes(on.node));
-  const active = activeResources(cluster);
-  return ids.filter((id) => (on ? active.get(id)?.nodes.has(on.node) : active.has(id)));
+  return ids.filter((id) => activeNodes(cluster, id).some((node) => !on || node === on.node));
 }
+
+/** Only what other commands have asked for since the restart began excuses an instance. */
+const outagesIn = ({ before, demands }: RestartPlan, cluster: Cluster): readonly Outage[] =>
+  unmet(cluster, demands, requestsSince(before, cluster), []).outages;
 
 function startProblems(plan: RestartPlan, cluster: Cluster): Problem[] {
-  const { affected, before } = plan;
-  const ids = idsIn(plan, cluster);
-  const then = activeResources(before);
-  const now = activeResources(cluster);
-  return affected.flatMap((id) => {
-    const presence = now.get(id);
-    const countBefore = then.get(id)?.nodes.size ?? 1;
-    const countNow = presence?.working ?? 0;
-    if (countNow >= countBefore && !presence?.isBlocked) return [];
+  const withdrawn = idsIn(plan, cluster).flatMap((id) => {
     const [resource] = instancesNamed(cluster, id);
     const isGone = !resource || resource.removed;
-    if (isGone || isDisabled(resource)) {
-      const text = `${id} did not start again: another command ${isGone ? 'deleted or renamed' : 'disabled'} it`;
-      return ids.includes(id) ? { id, text } : [];
-    }
-    if (countNow === 0 || countNow >= countBefore)
-      return { id, text: `${id} did not start again: see \`crm resource why ${id}\`` };
-    // The instances of a unique clone may come back on fewer nodes.
-    if (isClone(topResource(resource)) && resource.unique) return [];
-    return { id, text: `${id} runs on ${countNow} of ${countBefore} nodes again` };
+    if (activeNodes(cluster, id).length > 0 || !(isGone || isDisabled(resource))) return [];
+    return { id, text: `${id} did not start again: another command ${isGone ? 'deleted or renamed' : 'disabled'} it` };
   });
+  const down = outagesIn(plan, cluster).map(({ demand, state }): Problem => {
+    const what = { 'not running': 'did not start again', 'not promoted': 'was not promoted again' }[state];
+    const text = `${demand.id}${what ? ` ${what}` : `: ${state}`}: see \`crm resource why ${demand.id}\``;
+    return { id: nameOf(demand), text };
+  });
+  return [...new Map([...withdrawn, ...down].map((problem) => [problem.text, problem])).values()];
 }
-
-const notPromoted = ({ affected, before }: RestartPlan, cluster: Cluster): string[] =>
-  promotableIn(cluster).filter((id) => affected.includes(id) && primariesOf(cluster, id) < primariesOf(before, id));
 
 /** A sentence for each service that runs, or is promoted, on another node than before. */
 function displaced({ affected, before }: RestartPlan, after: Cluster): string[] {

@@ -13,7 +13,7 @@ import type { CommitEdits, Edits } from '../workspace/merge.js';
 import type { State } from './plan.js';
 import { type Relocations, relocateAll } from './relocate.js';
 
-export type MoveObstacle = 'unmanaged' | 'not-running' | 'affects-others' | 'not-moved' | 'moves-back';
+export type MoveObstacle = 'unmanaged' | 'not-running' | 'affects-others' | 'stops-others' | 'not-moved' | 'moves-back';
 
 export class MoveRefused extends CibError {
   /** @param others the other resources that it affects */
@@ -35,7 +35,7 @@ export interface MoveAndClear {
   now(): Date;
 }
 
-export interface CheckedMove extends Edits {
+export interface CheckedMove extends Edits, Placing {
   readonly goal: MoveGoal;
   /** The node that the constraint names. Those of other nodes stay. */
   readonly node: string | undefined;
@@ -55,12 +55,56 @@ export async function checkMove(move: MoveAndClear, state: State): Promise<Check
   const { cib, relocated } = await relocateAll(state, [{ ...move, action: 'move' }], move.now());
   const others = strict ? await othersAffected(move, state, cib) : [];
   if (others.length > 0) throw new MoveRefused('affects-others', others);
-  const moved = await foreseen(move, cib);
-  if (missedGoal(moved.cluster, goal) !== undefined) throw new MoveRefused('not-moved');
-  const hasMoved = (cluster: Cluster): boolean => !missedGoal(cluster, goal) && busyAmong(cluster, [id]).length === 0;
-  const checked = { base: state.cib, cib, goal, hasMoved, node: node ?? relocated[0]?.ban?.node };
-  if (!(await clearedCib(move, checked, moved))) throw new MoveRefused('moves-back');
-  return checked;
+  const isReached = (cluster: Cluster): boolean => missedGoal(cluster, goal) === undefined;
+  const hasMoved = (cluster: Cluster): boolean => isReached(cluster) && busyAmong(cluster, [id]).length === 0;
+  const target = { goal, node: node ?? relocated[0]?.ban?.node };
+  const clear = async (moved: State): Promise<Element | undefined> => (await clearedCib(move, target, moved))?.cib;
+  return { base: state.cib, cib, hasMoved, ...target, ...(await checkPlacing(move, state.cib, cib, isReached, clear)) };
+}
+
+export interface Placing {
+  /** Whether the resources that the move affects have no action left, or one of them has failed. */
+  isOver(cluster: Cluster): boolean;
+  /** A line for those that ran before, and are down in that state. */
+  lostIn(cluster: Cluster): string[];
+}
+
+/**
+ * Simulates temporary constraints, and then their removal, for a move and for a relocation.
+ * @param clear gives the CIB without them, or undefined if the resources would not stay
+ * @throws MoveRefused
+ */
+export async function checkPlacing(
+  move: Pick<MoveAndClear, 'client' | 'now'>,
+  base: Element,
+  constrained: Element,
+  isReached: (cluster: Cluster) => boolean,
+  clear: (moved: State) => Promise<Element | undefined>,
+): Promise<Placing> {
+  const { scheduleConfigured } = await import('../impact/predict.js');
+  const { copiesOf, demandsKeptBy, nameOf } = await import('../../services/demands.js');
+  const { requestsSince } = await import('../../services/lifts.js');
+  const { shortfallsOf } = await import('../../services/shortfalls.js');
+  const { outageLines, unmet } = await import('../../services/unmet.js');
+  const moved = await foreseen(move, constrained);
+  if (!isReached(moved.cluster)) throw new MoveRefused('not-moved');
+  const cleared = await clear(moved);
+  if (!cleared) throw new MoveRefused('moves-back');
+  const before = await scheduleConfigured(base, move.now().getTime());
+  const demands = demandsKeptBy(before);
+  const lost = shortfallsOf(await scheduleConfigured(cleared, move.now().getTime()), demands, [], []);
+  if (lost.length > 0) throw new MoveRefused('stops-others', [...new Set(lost.map(({ demand }) => demand.id))]);
+  const names = demands.map(nameOf);
+  const busy = new Set(busyAmong(before, names));
+  const during = await scheduleConfigured(constrained, move.now().getTime());
+  const affected = new Set(busyAmong(during, names).filter((id) => !busy.has(id)));
+  const own = demands.filter((each) => affected.has(nameOf(each)));
+  return {
+    isOver: (cluster) =>
+      busyAmong(cluster, [...affected]).length === 0 ||
+      own.some((each) => copiesOf(cluster, each).some(({ failed }) => failed)),
+    lostIn: (cluster) => outageLines(unmet(cluster, own, requestsSince(before, cluster), []).outages),
+  };
 }
 
 /**
@@ -86,7 +130,7 @@ export async function clearMove(
 /** @returns undefined if the resource would not stay without its constraint */
 async function clearedCib(
   move: MoveAndClear,
-  { goal, node }: CheckedMove,
+  { goal, node }: Pick<CheckedMove, 'goal' | 'node'>,
   moved: State,
 ): Promise<Relocations | undefined> {
   const cleared = await relocateAll(moved, [{ ...move, node, action: 'clear' }], move.now());
@@ -97,7 +141,7 @@ async function clearedCib(
   return isSamePlacement(nodesByRole(moved.cluster, goal.id), nodesByRole(cluster, goal.id)) ? cleared : undefined;
 }
 
-const foreseen = async ({ client, now }: MoveAndClear, cib: Element): Promise<State> =>
+const foreseen = async ({ client, now }: Pick<MoveAndClear, 'client' | 'now'>, cib: Element): Promise<State> =>
   (await import('../holds/foresee.js')).foresee(client, cib, now().getTime());
 
 async function othersAffected({ client, id, now }: MoveAndClear, state: State, changed: Element): Promise<string[]> {

@@ -1,15 +1,25 @@
 /** Returns resources to their preferred nodes, with constraints that are removed once they have arrived. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import {
+  bundleOf,
+  cloneOf,
+  isCollective,
+  isGroup,
+  primitivesOf,
+  withinAll,
+} from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { RESOURCES } from '../../../cib/document/elements.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { RELOCATE_PREFIX } from '../../../cib/references/relocation.js';
-import { sectionIn } from '../../../cib/view/view.js';
+import { CibError } from '../../../cib/result/error.js';
+import { overrideMeta, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { nodesByRole } from '../../services/presence.js';
 import { foresee } from '../holds/foresee.js';
-import { freeId, setAttribute } from '../workspace/meta.js';
+import { freeId } from '../workspace/meta.js';
+import { checkPlacing, MoveRefused, type Placing } from './move-and-clear.js';
 
 export interface PreferredPlace {
   /** A primitive, or the clone or bundle that it is in. */
@@ -20,21 +30,40 @@ export interface PreferredPlace {
 
 const idsIn = (cib: Element): Set<string> => new Set([...cib.walk()].flatMap(({ id }) => id ?? []));
 
-/** A copy of the CIB in which these resources, by default all, have another stickiness. */
-export function withStickiness(original: Element, ids: readonly string[], stickiness: number): Element {
+/**
+ * A copy of the CIB in which these resources, by default all, have no stickiness.
+ * @param anchored these primitives keep the least stickiness instead
+ */
+export function withoutStickiness(
+  original: Element,
+  ids: readonly string[],
+  anchored: ReadonlySet<string> = new Set(),
+): Element {
   const cib = original.clone();
-  const used = idsIn(cib);
   const all = [...(sectionIn(cib, 'resources')?.walk() ?? [])].filter(({ name }) => RESOURCES.has(name));
   const isChosen = (element: Element | null): boolean =>
     element !== null && (ids.length === 0 || ids.includes(element.id ?? '') || isChosen(element.parent));
   for (const resource of all.filter(isChosen))
-    setAttribute(resource, 'meta_attributes', ['resource-stickiness', String(stickiness)], used);
+    overrideMeta(resource, { 'resource-stickiness': anchored.has(resource.id ?? '') ? '1' : '0' });
   return cib;
 }
 
 /**
+ * The resources that choose their own node. If each has the least stickiness, and those that must follow it have none,
+ * any preference moves a service, but the load does not.
+ * @param cluster with its constraints unpacked
+ */
+export function leadersOf(cluster: Cluster): Set<string> {
+  const follows = (resource: Resource): boolean =>
+    resource.thisWithColocations.some(({ score, primary }) => score >= INFINITY_SCORE && !isCollective(primary)) ||
+    (isGroup(resource.parent) && resource.parent.colocated && resource.parent.children[0] !== resource) ||
+    (resource.parent !== undefined && follows(resource.parent));
+  return new Set(withinAll(cluster.resources).flatMap((each) => (follows(each) ? [] : (each.xml.id ?? []))));
+}
+
+/**
  * Where these resources, by default all, would move.
- * @param loosened the CIB from `withStickiness`
+ * @param loosened the CIB from `withoutStickiness`
  */
 export async function preferredPlaces(
   client: CibClient,
@@ -90,4 +119,45 @@ export function placingConstraints(cib: Element, ids: readonly string[] = []): E
   const isChosen = (rsc = ''): boolean => ids.length === 0 || chosen.some((family) => family.has(rsc));
   const locations = sectionIn(cib, 'constraints')?.elements('rsc_location') ?? [];
   return locations.filter((each) => each.id?.startsWith(RELOCATE_PREFIX) && isChosen(each.get('rsc')));
+}
+
+/** @param ids as for `placingConstraints` */
+export function withoutPlacing(original: Element, ids: readonly string[] = []): Element {
+  const cib = original.clone();
+  for (const constraint of placingConstraints(cib, ids)) constraint.remove();
+  return cib;
+}
+
+export const placeText = ({ id, node, isPromoted }: PreferredPlace): string =>
+  `${id} ${isPromoted ? 'promoted' : 'running'} on ${node}`;
+
+/**
+ * Simulates a relocation, as a move is.
+ * @param base a CIB with its status
+ * @throws CibError `ECANCELED` if a resource would not arrive, or another would stay down
+ */
+export async function checkRelocation(
+  client: CibClient,
+  base: Element,
+  places: readonly PreferredPlace[],
+  promoted: string,
+  now: Date,
+): Promise<Placing> {
+  const cib = base.clone();
+  for (const constraint of constraintsFor(cib, places, promoted)) sectionIn(cib, 'constraints')?.append(constraint);
+  let missed = places;
+  const isReached = (cluster: Cluster): boolean => {
+    missed = places.filter((place) => !isAt(cluster, place));
+    return missed.length === 0;
+  };
+  return checkPlacing({ client, now: () => now }, base, cib, isReached, async (moved) =>
+    withoutPlacing(moved.cib),
+  ).catch((error: unknown) => {
+    if (!(error instanceof MoveRefused)) throw error;
+    const problem =
+      error.obstacle === 'stops-others'
+        ? `leave ${error.others.join(', ')} down`
+        : `not get ${missed.map(placeText).join(', ')}, as when the stickiness is INFINITY`;
+    throw new CibError('ECANCELED', `the relocation would ${problem}; nothing was changed`);
+  });
 }

@@ -125,16 +125,13 @@ export class OrderedRemoval {
     });
     const ids = await this.spare(wanted, found.cib, edits.cib);
     if (ids.length === 0) return false;
-    const [{ busyAmong, sentActionsWatch }, { foresee }, { waitForIdle }, { activeResources }] = await Promise.all([
+    const [{ busyAmong, sentActionsWatch }, { foresee }, { waitForIdle }, { activeNodes }] = await Promise.all([
       import('../../waiting/pending.js'),
       import('../holds/foresee.js'),
       import('../../waiting/wait.js'),
-      import('../../waiting/state.js'),
+      import('../../services/presence.js'),
     ]);
-    const activeIn = (cluster: Cluster): string[] => {
-      const active = activeResources(cluster);
-      return ids.filter((id) => active.has(id));
-    };
+    const activeIn = (cluster: Cluster): string[] => ids.filter((id) => activeNodes(cluster, id).length > 0);
     const notStoppedIn = (cluster: Cluster): string[] => [
       ...new Set([...activeIn(cluster), ...busyAmong(cluster, ids)]),
     ];

@@ -41,12 +41,12 @@ export const RSCTEST = command({
 
 /** The probes reach only the nodes of the configuration, which need not list remote nodes. */
 async function isAnyActive(session: Session, ids: readonly string[]): Promise<boolean> {
-  const { activeResources, currentState } = await import('../../../lib/waiting/waiting.js');
+  const { activeNodes, currentState } = await import('../../../lib/waiting/waiting.js');
   const client = await session.cib();
   if (client.backend !== 'live') return false;
   const { cluster } = await currentState(client, session.now());
-  const active = [...activeResources(cluster)].filter(([id]) => ids.includes(id));
-  for (const [id, { nodes }] of active) session.say('warning', `${id} is active on ${[...nodes].join(', ')}`);
+  const active = ids.filter((id) => activeNodes(cluster, id).length > 0);
+  for (const id of active) session.say('warning', `${id} is active on ${activeNodes(cluster, id).join(', ')}`);
   return active.length > 0;
 }
 

@@ -105,10 +105,10 @@ async function checkInMaintenance(session: Session, cib: Element, id: string): P
 async function liveState(session: Session, id: string): Promise<{ nodes: string[]; instances: number } | undefined> {
   const client = await session.cib();
   if (client.backend !== 'live' || session.options.force) return undefined;
-  const { activeResources, currentState } = await import('../../../lib/waiting/waiting.js');
+  const { activeNodes, currentState } = await import('../../../lib/waiting/waiting.js');
   const { instancesNamed } = await import('../../../lib/services/presence.js');
   const { cluster } = await currentState(client, session.now());
-  return { nodes: [...(activeResources(cluster).get(id)?.nodes ?? [])], instances: instancesNamed(cluster, id).length };
+  return { nodes: activeNodes(cluster, id), instances: instancesNamed(cluster, id).length };
 }
 
 async function checkRunsHere(session: Session, id: string): Promise<void> {

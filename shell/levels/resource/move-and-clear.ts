@@ -23,6 +23,7 @@ const OBSTACLES: Readonly<Record<MoveObstacle, string>> = {
   unmanaged: 'is unmanaged',
   'not-running': 'is not running',
   'affects-others': 'would affect other resources',
+  'stops-others': 'would leave other resources down',
   'not-moved': 'would not move, because of other constraints',
   'moves-back': 'would move back without its constraint: it needs more stickiness, or a move without --clear',
 };
@@ -40,7 +41,9 @@ export async function moveAndClear(
   if (session.options.rollbackOnFailure)
     throw new CibError('ENOTSUP', '--rollback-on-failure cannot cover the two commits of --clear');
   const explain = (error: unknown): never => {
-    throw error instanceof MoveRefused ? new CibError('ECANCELED', `${id} ${OBSTACLES[error.obstacle]}`) : error;
+    if (!(error instanceof MoveRefused)) throw error;
+    const others = error.others.length > 0 ? `: ${error.others.join(', ')}` : '';
+    throw new CibError('ECANCELED', `${id} ${OBSTACLES[error.obstacle]}${others}`);
   };
   const move = { client, id, node, promoted: false, strict: false, now: session.now };
   const intents = [{ kind: 'move', id } as const];
@@ -59,7 +62,7 @@ export async function moveAndClear(
     return remarks(`${id} already runs on ${node}`);
   }
   if (!checked || session.previews) return {};
-  const { goal, hasMoved } = checked;
+  const { goal, hasMoved, isOver, lostIn } = checked;
   let isLeft = true;
   const warn = async (): Promise<void> => {
     if (isLeft) session.say('warning', `the constraint stays until \`crm resource clear ${id}\``);
@@ -73,6 +76,8 @@ export async function moveAndClear(
     const removed = await clearMove(move, checked, commit).catch(explain);
     isLeft = false;
     if (!removed) return failure(`${id} did not move, and its constraint was removed: see \`crm resource why ${id}\``);
+    const lost = lostIn(await idleCluster(session, isOver));
+    if (lost.length > 0) return failure(`${id} was moved, and its constraint was removed`, ...lost);
     return { ...remarks(`${id} was moved, and its constraint was removed`), goals: [goal] };
   } finally {
     await warn();

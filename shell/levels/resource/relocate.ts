@@ -1,9 +1,8 @@
 import { primitivesIn } from '../../../cib/cluster/model/relations.js';
 import { CibError } from '../../../cib/result/error.js';
 import { sectionIn } from '../../../cib/view/view.js';
-import type { Element } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
-import type { Operation, PreferredPlace } from '../../../lib/editing/operations.js';
+import type { Operation, Placing, PreferredPlace } from '../../../lib/editing/operations.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import { operate } from '../../change/immediate.js';
 import { type CommandResult, command } from '../../level.js';
@@ -15,16 +14,10 @@ import { selected, selection } from '../resource-selection.js';
 import { wholeCib } from '../schedule.js';
 import { pinnedResources } from './relevant.js';
 
-/** Without any stickiness, a service that prefers no node would move only to balance the load. */
-const LEAST_STICKINESS = 1;
-
-const placeText = ({ id, node, isPromoted }: PreferredPlace): string =>
-  `${id} ${isPromoted ? 'promoted' : 'running'} on ${node}`;
-
 async function relocate(words: readonly string[], session: Session): Promise<CommandResult> {
-  const [lib, { stateIn, currentState }] = await Promise.all([
+  const [lib, { scheduleConfigured }] = await Promise.all([
     import('../../../lib/editing/operations.js'),
-    import('../../../lib/waiting/waiting.js'),
+    import('../../../lib/editing/impact.js'),
   ]);
   const client = await session.cib();
   if (!liveSource(client) && !session.previews)
@@ -32,23 +25,21 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
   if (session.options.rollbackOnFailure)
     throw new CibError('ENOTSUP', '--rollback-on-failure cannot cover the two commits of relocate');
   const ids = await selected(session, words, 'outermost');
-  const withoutLeftovers = (base: Element): Element => {
-    const cib = base.clone();
-    for (const constraint of lib.placingConstraints(cib, ids)) constraint.remove();
-    return cib;
-  };
   let places: PreferredPlace[] = [];
+  let placing: Placing | undefined;
   let hasUnmanaged = false;
   let blocked: PreferredPlace[] = [];
   const constrain: Operation = async (base) => {
-    const { cluster } = await stateIn(base, client, session.now());
+    const cluster = await scheduleConfigured(base, session.now().getTime());
     const named = ids.map((id) => lib.resourceNamed(cluster, id, 'anonymous'));
     hasUnmanaged = primitivesIn(ids.length > 0 ? named : cluster.resources).some(({ managed }) => !managed);
-    const cib = withoutLeftovers(base);
-    places = await lib.preferredPlaces(client, cluster, lib.withStickiness(cib, ids, LEAST_STICKINESS), ids);
+    const cib = lib.withoutPlacing(base, ids);
+    const leaders = lib.leadersOf(cluster);
+    places = await lib.preferredPlaces(client, cluster, lib.withoutStickiness(cib, ids, leaders), ids);
     if (places.length === 0 && ids.length > 0)
-      blocked = await lib.preferredPlaces(client, cluster, lib.withStickiness(cib, [], LEAST_STICKINESS), ids);
+      blocked = await lib.preferredPlaces(client, cluster, lib.withoutStickiness(cib, [], leaders), ids);
     const promoted = roleName('Promoted', vocabularyOf(cib.get('validate-with')));
+    if (places.length > 0) placing = await lib.checkRelocation(client, cib, places, promoted, session.now());
     for (const constraint of lib.constraintsFor(cib, places, promoted))
       sectionIn(cib, 'constraints')?.append(constraint);
     return { cib };
@@ -65,20 +56,22 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
   if (session.previews) return {};
   // The plan id is that of the moves.
   const clear = (): Promise<unknown> =>
-    operate(session, (base) => ({ cib: withoutLeftovers(base) }), { settings: { ifPlan: undefined } });
+    operate(session, (base) => ({ cib: lib.withoutPlacing(base, ids) }), { settings: { ifPlan: undefined } });
   await withSignalCleanup(() => idleCluster(session), clear).finally(clear);
-  await idleCluster(session);
-  const { cluster } = await currentState(client, session.now());
-  const missed = places.filter((place) => !lib.isAt(cluster, place));
-  if (missed.length > 0) return failure(`not ${missed.map(placeText).join(', ')}: see \`crm resource why\``);
-  return remarks(...places.map(placeText));
+  const cluster = await idleCluster(session);
+  const missed = places.filter((place) => !lib.isAt(cluster, place)).map(lib.placeText);
+  const problems = [
+    ...(missed.length > 0 ? [`not ${missed.join(', ')}: see \`crm resource why\``] : []),
+    ...(placing?.lostIn(cluster) ?? []),
+  ];
+  return problems.length > 0 ? failure(...problems) : remarks(...places.map(lib.placeText));
 }
 
 export const RELOCATE = command({
   name: 'relocate',
   later: true,
   summary: 'Return resources to their preferred nodes',
-  help: 'Moves the resources, by default all, to where their constraints would place them without stickiness, as after a node has returned. A resource that prefers no node stays. The command waits for the moves, and leaves no constraint.',
+  help: 'Moves the resources, by default all, to where their constraints would place them without stickiness, as after a node has returned. A resource that prefers no node stays. The command is refused if a simulation shows that a resource would not arrive, or that another would stay down. It waits for the moves, and leaves no constraint.',
   examples: ['relocate --dry-run', 'relocate web'],
   effect: 'edits',
   grammar: selection({ isOptional: true }),

@@ -4,7 +4,14 @@ import type { Element } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { restartResources } from '../../../lib/editing/holds.js';
 import type { Operation } from '../../../lib/editing/operations.js';
-import { activeResources, busyAmong, currentState, stateIn, unmanagedPart } from '../../../lib/waiting/waiting.js';
+import {
+  activeNodes,
+  busyAmong,
+  currentState,
+  missedGoal,
+  stateIn,
+  unmanagedPart,
+} from '../../../lib/waiting/waiting.js';
 import { operate } from '../../change/immediate.js';
 import { reportingOf } from '../../change/options.js';
 import type { CommandResult } from '../../level.js';
@@ -26,9 +33,8 @@ export async function restartSelected(session: Session, words: readonly string[]
   // Without a DC, the resources would stop unexpectedly later, once a DC is elected.
   if (!session.previews && (await session.currentDc()) === undefined) throw new CibError('ENOTCONN', "can't find DC");
   const { cluster } = await currentState(await session.cib(), session.now());
-  const active = activeResources(cluster);
-  const running = ids.filter((id) => active.has(id));
-  const toStart = ids.filter((id) => !active.has(id) && words.includes(id));
+  const running = ids.filter((id) => activeNodes(cluster, id).length > 0);
+  const toStart = ids.filter((id) => !running.includes(id) && words.includes(id));
   const chosen = [...running, ...toStart];
   requireManaged(cluster, chosen);
   if (chosen.length === 0) return rejection('refused', `cannot restart ${ids.join(', ')}: not running`);
@@ -78,10 +84,7 @@ async function restart(session: Session, ids: readonly string[]): Promise<string
 async function start(session: Session, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
   session.say('info', `ordering ${ids.join(', ')} to start`);
-  const downIn = (cluster: Cluster): string[] => {
-    const active = activeResources(cluster);
-    return ids.filter((id) => !active.get(id)?.working);
-  };
+  const downIn = (cluster: Cluster): string[] => ids.filter((id) => missedGoal(cluster, { kind: 'start', id }));
   const isDone = (cluster: Cluster): boolean => downIn(cluster).length + busyAmong(cluster, ids).length === 0;
   const isSet = await setMeta(session, ids, 'target-role', 'Started');
   if (isSet && session.previews) return [];

@@ -128,14 +128,15 @@ export const TRACE = command({
     if (!ok) return { failed: true };
     const { name } = selector;
     const what = name === undefined || name === 'monitor' ? 'non-monitor operations' : `the ${name} operation`;
-    const { activeResources, currentState } = await import('../../../lib/waiting/waiting.js');
+    const { activeNodes, currentState } = await import('../../../lib/waiting/waiting.js');
     // ACLs may hide the status, and the change is already committed.
     const state = await currentState(await session.cib(), session.now()).catch(ignoreCibError);
-    const restarted = (name === undefined || name === 'start') && state ? activeResources(state.cluster) : undefined;
+    const isRestarted = (id: string): boolean =>
+      (name === undefined || name === 'start') && state !== undefined && activeNodes(state.cluster, id).length > 0;
     return remarks(
       ...[...types].flatMap(([id, type]) => [
         `Trace for ${id}${name === undefined ? '' : `:${name}`} is written to ${directory}/${type}`,
-        restarted?.has(id) ? 'Trace set' : `Trace set, restart ${id} to trace ${what}`,
+        isRestarted(id) ? 'Trace set' : `Trace set, restart ${id} to trace ${what}`,
       ]),
     );
   },

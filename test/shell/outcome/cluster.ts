@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Test } from 'tap';
 import { primitive } from '../../harness/cib.js';
 import { onlineCib, SteppedCluster } from '../../harness/stepped-cluster.js';
@@ -14,3 +16,23 @@ export const shop = (t: Test): SteppedCluster =>
       ].join(''),
     }),
   );
+
+export const DUMMY = 'ocf:pacemaker:Dummy';
+
+/**
+ * An idle cluster with these statements.
+ * @param lines are run afterwards: those of a tool as they are, and others with `crm -w`
+ */
+export async function deployed(t: Test, statements: readonly string[], lines: readonly string[] = []) {
+  const home = t.testdir();
+  const cluster = new SteppedCluster(home, onlineCib({}));
+  const file = join(home, 'site.crm');
+  const load = (options: string, more: readonly string[]) => {
+    writeFileSync(file, `${more.join('\n')}\n`);
+    return cluster.run(`crm ${options} configure load update ${file}`);
+  };
+  t.match(await load('-F -w', statements), { status: 0 }, 'set-up');
+  for (const line of lines)
+    t.match(await cluster.run(line.startsWith('crm_') ? line : `crm -w ${line}`), { status: 0 }, line);
+  return { cluster, load };
+}

@@ -61,7 +61,7 @@ t.test('enabling a resource that can run nowhere has failed', async (t) => {
   await cluster.run('crm -w configure location racks other rule -inf: not_defined rack');
   t.match(await cluster.run('crm --follow configure set other.meta.target-role Started'), {
     status: 3,
-    output: /other did not start/,
+    output: /not running: other/,
   });
 });
 

@@ -66,7 +66,7 @@ t.test('a new resource that can run nowhere has failed, unless it is disabled', 
   const cluster = shop(t);
   await cluster.run('crm -w configure property symmetric-cluster=false');
   const create = (words: string) => cluster.run(`crm --follow configure primitive ${words}`);
-  t.match(await create('new ocf:pacemaker:Dummy'), { status: 3, output: /new did not start/ });
+  t.match(await create('new ocf:pacemaker:Dummy'), { status: 3, output: /not running: new/ });
   t.match(await create('off ocf:pacemaker:Dummy meta target-role=Stopped'), { status: 0, output: /as planned/ });
   t.match(await cluster.run('crm --follow configure rename new named'), { status: 0 });
 });

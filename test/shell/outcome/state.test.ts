@@ -158,12 +158,6 @@ t.test('a resource that may run only on a disabled guest waits for it, whatever 
   t.match(await load('--follow', lines.join('\n')), { status: 0 });
 });
 
-t.test('an old ban does not excuse a rule', async (t) => {
-  const { cluster } = await site(t);
-  await cluster.run('crm -w resource ban db n2');
-  t.match(await cluster.run('crm --follow configure location off db -inf: n1'), { status: 3 });
-});
-
 t.test('a standby does not excuse a rule of the same change', async (t) => {
   const { load } = await site(t);
   const change = 'node n2: n2 attributes standby=on utilization memory=10\nlocation net db rule -inf: not_defined x';

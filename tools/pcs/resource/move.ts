@@ -199,8 +199,9 @@ async function moveAndClear(context: PcsContext, id: string, node: string | unde
   if (context.copy) return reports.info('The constraint would be removed after the move');
   reports.info(`Location constraint to move resource '${id}' has been created`);
   const warnOfLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
-  const wait = () => waitUntilIdle(context, seconds, context.has('wait') ? undefined : checked.hasMoved);
-  await withSignalCleanup(wait, warnOfLeftover).catch(async (error: unknown) => {
+  const wait = (orUntil = checked.hasMoved) =>
+    waitUntilIdle(context, seconds, context.has('wait') ? undefined : orUntil);
+  await withSignalCleanup(() => wait(), warnOfLeftover).catch(async (error: unknown) => {
     await warnOfLeftover();
     throw error;
   });
@@ -211,7 +212,9 @@ async function moveAndClear(context: PcsContext, id: string, node: string | unde
   if (!removed) reports.error(obstacleText('not-moved', id, strict));
   for (const constraint of removed ?? []) reports.info(`Removing constraint: ${constraint}`);
   reports.info(`Location constraint created to move resource '${id}' has been removed`);
-  await reportGoals(context, await wait(), [checked.goal]);
+  const cluster = await wait((now) => checked.hasMoved(now) && checked.isOver(now));
+  for (const line of removed ? checked.lostIn(cluster) : []) reports.error(line);
+  await reportGoals(context, cluster, [checked.goal]);
 }
 
 const obstacleText = (obstacle: MoveObstacle, id: string, strict: boolean, others: readonly string[] = []): string =>
@@ -219,6 +222,7 @@ const obstacleText = (obstacle: MoveObstacle, id: string, strict: boolean, other
     unmanaged: `'${id}' is unmanaged`,
     'not-running': `It is not possible to move resource '${id}' as it is not running at the moment, use 'pcs resource move-with-constraint' or 'pcs constraint location' commands instead`,
     'affects-others': `Moving resource '${id}' affects ${plural(others, 'resource')}: ${listed(others)}`,
+    'stops-others': `Moving resource '${id}' would leave ${plural(others, 'resource')} ${listed(others)} stopped, use 'pcs resource move-with-constraint' to accept that`,
     'not-moved': `Unable to move resource '${id}' using a location constraint. Current location of the resource may be affected by some other constraint.`,
     'moves-back': `Unable to ensure that moved resource '${id}'${strict ? ' or other resources' : ''} will stay on the same node after a constraint used for moving it is removed.`,
   })[obstacle];

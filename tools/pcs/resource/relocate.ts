@@ -2,11 +2,12 @@ import { RESOURCES } from '../../../cib/document/elements.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { withStatus } from '../../../lib/editing/impact.js';
 import {
+  checkRelocation,
   constraintsFor,
   isAt,
   placingConstraints,
   preferredPlaces,
-  withStickiness,
+  withoutStickiness,
 } from '../../../lib/editing/operations.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import { currentState } from '../../../lib/waiting/waiting.js';
@@ -23,25 +24,28 @@ import { simulation } from './simulation.js';
  * The CIB with zero stickiness for these resources (default: all).
  * @throws Refused for an unknown id
  */
-async function withoutStickiness(context: PcsContext, ids: readonly string[]): Promise<Element> {
+async function loosenedCib(context: PcsContext, ids: readonly string[]): Promise<Element> {
   const { cib } = await context.workspace();
   const known = new Set([...cib.walk()].flatMap(({ name, id }) => (RESOURCES.has(name) ? [id] : [])));
   for (const id of ids.filter((each) => !known.has(each)))
     context.reports.error(`unable to find a resource/clone/group: ${id}`);
   context.reports.check('');
   const { output: status } = await (await context.cib()).call({ operation: 'query', section: 'status' });
-  return withStatus(withStickiness(cib, ids, 0), status);
+  return withStatus(withoutStickiness(cib, ids), status);
 }
 
 async function relocate(ids: readonly string[], context: PcsContext, dry: boolean): Promise<void> {
   const { reports } = context;
   const client = await context.cib();
-  const loosened = await withoutStickiness(context, ids);
-  const found = await preferredPlaces(client, (await currentState(client, context.world.now())).cluster, loosened, ids);
+  const loosened = await loosenedCib(context, ids);
+  const { cib, cluster: present } = await currentState(client, context.world.now());
+  const found = await preferredPlaces(client, present, loosened, ids);
+  if (found.length === 0) return;
+  const placing = await checkRelocation(client, cib, found, roleIn(cib, 'Promoted'), context.world.now());
   for (const { id, node, isPromoted } of found) {
     reports.info(`Creating location constraint: ${id} prefers ${node}=INFINITY${isPromoted ? ' role=Promoted' : ''}`);
   }
-  if (dry || found.length === 0) return;
+  if (dry) return;
   await context.edit((editor) => {
     for (const location of constraintsFor(editor.cib, found, roleIn(editor.cib, 'Promoted')))
       editor.section('constraints').append(location);
@@ -55,6 +59,7 @@ async function relocate(ids: readonly string[], context: PcsContext, dry: boolea
   for (const { id, node, isPromoted } of found.filter((place) => !isAt(cluster, place))) {
     reports.error(`resource '${id}' is not ${isPromoted ? 'promoted' : 'running'} on node '${node}'`);
   }
+  for (const line of placing.lostIn(cluster)) reports.error(line);
   reports.check();
 }
 
@@ -96,7 +101,7 @@ export const RELOCATE: Noun = {
     show: {
       help: 'Show the placement that would result without stickiness.',
       run: withoutArguments(async (context) => {
-        const output = await simulation(context, await withoutStickiness(context, []));
+        const output = await simulation(context, await loosenedCib(context, []));
         const [plan = ''] = output.split(/^(?:Executing Cluster Transition|Revised Cluster Status):/m);
         return { text: () => [plan.trim().replace(/Transition Summary:$/, '$&\n  * No resource would move')] };
       }),

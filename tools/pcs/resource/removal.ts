@@ -106,12 +106,13 @@ export async function checkStopped(context: PcsContext, ids: readonly string[], 
     );
     return;
   }
-  const { activeResources, currentState, unmanagedPart } = await import('../../../lib/waiting/waiting.js');
+  const { activeNodes, currentState, isBlocked, unmanagedPart } = await import('../../../lib/waiting/waiting.js');
   const { cluster } = await currentState(await context.cib(), context.world.now());
-  const active = activeResources(cluster);
-  const running = ids.filter((id) => active.has(id) && (!stopsFirst || unmanagedPart(cluster, id) !== undefined));
+  const running = ids.filter(
+    (id) => activeNodes(cluster, id).length > 0 && (!stopsFirst || unmanagedPart(cluster, id) !== undefined),
+  );
   for (const id of stopsFirst ? running : [])
-    reports.warning(`'${id}' is ${active.get(id)?.isBlocked ? 'blocked' : 'unmanaged'}`);
+    reports.warning(`'${id}' is ${isBlocked(cluster, id) ? 'blocked' : 'unmanaged'}`);
   if (running.length === 0) return;
   reports.forceableError(
     `${plural(running, 'Resource')} ${listed(running)} ${plural(running, 'is')} not stopped, removing unstopped resources can lead to orphaned resources being present in the cluster.`,

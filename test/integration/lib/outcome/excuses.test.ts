@@ -7,9 +7,10 @@ import { ignoreCibError } from '../../../../cib/result/error.js';
 import { upgradeConfigured } from '../../../../cib/upgrade/configured.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { excuseOfChange, unmet } from '../../../../lib/outcome/outages.js';
+import { requiredAfter } from '../../../../lib/outcome/required.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
-import { expectationsMetBy } from '../../../../lib/services/presence.js';
+import { demandsMetBy } from '../../../../lib/services/demands.js';
+import { unmet } from '../../../../lib/services/unmet.js';
 import { SimulatedCluster } from '../../../../lib/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../../../lib/simulation/transition.js';
 import { CONFORMANCE } from '../../../harness/repository.js';
@@ -80,19 +81,20 @@ t.test('outages', { skip: !existsSync(INPUTS) && 'needs `npm run scheduler-cases
     const cib = text.length < MAX_BYTES && (await read(text).catch(ignoreCibError));
     const before = cib && settled(cib);
     if (!before) continue;
-    const ran = expectationsMetBy(before);
-    const play = (edit: (configuration: Element) => unknown) => {
+    const ran = demandsMetBy(before);
+    const play = async (edit: (configuration: Element) => unknown) => {
       const changed = cib.clone();
       edit(changed.child('configuration') as Element);
-      const isExcused = excuseOfChange(before, schedule(changed.clone(), { now: NOW }));
+      const after = schedule(changed.clone(), { now: NOW });
+      const { demands } = await requiredAfter({ before, after, edits: undefined, impact: undefined });
       const end = settled(changed);
       return {
-        stops: end && expectationsMetBy(end).length < ran.length,
-        fails: end && unmet(ran, end, isExcused).length > 0,
+        stops: end && demandsMetBy(end).length < ran.length,
+        fails: end && unmet(end, demands, [], []).outages.length > 0,
       };
     };
-    const expectExcused = (name: string, edit: (configuration: Element) => unknown) =>
-      play(edit).fails && blamed.push(`${file} ${name}`);
+    const expectExcused = async (name: string, edit: (configuration: Element) => unknown) =>
+      (await play(edit)).fails && blamed.push(`${file} ${name}`);
     const services = before.resources.filter(({ id }) =>
       cib
         .child('configuration')
@@ -101,14 +103,14 @@ t.test('outages', { skip: !existsSync(INPUTS) && 'needs `npm run scheduler-cases
         .some((each) => each.id === id),
     );
     for (const { id, promotable } of services.slice(0, MAX_SERVICES)) {
-      expectExcused(`stop ${id}`, withRole(id, 'Stopped'));
-      if (promotable) expectExcused(`demote ${id}`, withRole(id, 'Unpromoted'));
-      const { stops, fails } = play(banned(id));
+      await expectExcused(`stop ${id}`, withRole(id, 'Stopped'));
+      if (promotable) await expectExcused(`demote ${id}`, withRole(id, 'Unpromoted'));
+      const { stops, fails } = await play(banned(id));
       bans += Number(fails === true);
       if (stops && !fails) excused.push(`${file} ban ${id}`);
     }
     for (const { id, name } of before.nodes.filter(({ online, kind }) => online && kind === 'cluster').slice(0, 2))
-      expectExcused(`standby ${name}`, inStandby(id));
+      await expectExcused(`standby ${name}`, inStandby(id));
   }
   t.same(
     blamed.filter((each) => !OUTAGES.includes(each)),

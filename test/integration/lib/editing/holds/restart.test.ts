@@ -62,10 +62,22 @@ for (const line of ['crm resource restart a', 'pcs resource restart a', 'crm_res
     cluster = clusterOf(PROMOTABLE);
     t.match(await cluster.run(line), { status: 0 });
     t.equal(cluster.actions.at(-1), 'promote p', 'waits for the promotion');
-    t.match(await cluster.run(line, meanwhile(cluster, 'crm_attribute -N n1 -n master-p -D')), {
-      status: 0,
-      output: /warning: a was not promoted again/i,
-    });
+    const unscored = await cluster.run(line, meanwhile(cluster, 'crm_attribute -N n1 -n master-p -D'));
+    t.not(unscored.status, 0);
+    t.match(unscored.output, /p was not promoted again/);
+
+    cluster = clusterOf(PROMOTABLE);
+    const lines = new Map([
+      [1, 'crm_attribute -N n1 -n master-p -D'],
+      [60, 'crm_attribute -N n1 -n master-p -v 10'],
+    ]);
+    let sleeps = 0;
+    const step = async (kind: string): Promise<void> => {
+      const other = kind === 'sleep' && lines.get(++sleeps);
+      if (other) await cluster.run(other);
+    };
+    t.match(await cluster.run(line, { step }), { status: 0 }, 'an idle cluster waits for the score');
+    t.equal(cluster.actions.at(-1), 'promote p');
   });
 }
 

@@ -1,0 +1,112 @@
+/** What has to run after a change. It is decided from the CIBs of the write, for the refusal of a trial and the verdict alike. */
+
+import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { withAncestors } from '../../cib/cluster/model/relations.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import { findNode } from '../../cib/cluster/nodes.js';
+import { type Instance, isInService } from '../../cib/cluster/placement/instances.js';
+import { wantedRole } from '../../cib/cluster/placement/services.js';
+import { targetRole } from '../../cib/cluster/target-role.js';
+import { UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
+import { configuredPrimitives } from '../../cib/view/view.js';
+import type { Impact } from '../editing/impact.js';
+import type { Edits } from '../editing/workspace.js';
+import { played } from '../services/copy.js';
+import {
+  allowedBy,
+  copiesOf,
+  type Demand,
+  demandsMetBy,
+  instancesFor,
+  nameOf,
+  scheduledCount,
+  willRun,
+} from '../services/demands.js';
+import { AGENTS, requestsSince, waitsIn } from '../services/lifts.js';
+import { type Shortfall, shortfallsOf } from '../services/shortfalls.js';
+
+export interface Change {
+  readonly before: Cluster;
+  /** The new configuration with the earlier status. */
+  readonly after: Cluster;
+  readonly edits: Edits | undefined;
+  readonly impact: Impact | undefined;
+  /** The nodes that it stops, restarts or fences. */
+  readonly absent?: readonly string[];
+  /** Whether ACLs may hide a part of the CIB. */
+  readonly isRestricted?: (() => Promise<boolean>) | undefined;
+}
+
+export interface Required {
+  readonly demands: readonly Demand[];
+  /** What is excused, and so is not among the demands. */
+  readonly waiting: readonly Shortfall[];
+  /** The primitives that the change certainly leaves down without an excuse. */
+  readonly doomed: ReadonlySet<string>;
+}
+
+export async function requiredAfter(change: Change): Promise<Required> {
+  const { before, edits, impact, absent = [] } = change;
+  // A cleanup asks for no stop, and what its probes will find is not known.
+  const after = edits?.erased?.length ? before : change.after;
+  const wanted = [...(await earlierDemands(change)), ...newlyWanted(change)].map((each) => allowedBy(after, each));
+  const visible = wanted.filter(({ isHidden }) => !isHidden);
+  const shortfalls = shortfallsOf(after, visible, requestsSince(before, after), waitsIn(after));
+  const waiting = shortfalls.filter(({ lifts }) => lifts.length > 0);
+  const counts = new Map(waiting.map(({ demand, count }) => [demand, count]));
+  const lost = shortfalls.flatMap(({ demand, lifts }) => (lifts.length > 0 ? [] : demand));
+  const effects = impact?.effects ?? [];
+  const startsAgent = effects.some(({ what, to }) => to !== undefined && what !== 'Stop' && what !== 'Demote');
+  const isJoining = after.nodes.some(({ pending }) => pending);
+  const rescued = lost.length > 0 && startsAgent && played(after, [AGENTS]);
+  const certain = lost.filter((demand) => !(demand.isNew && isJoining) && !(rescued && willRun(rescued, demand)));
+  const stranded = absent.length > 0 ? effects.filter(({ staysDown }) => staysDown) : [];
+  return {
+    demands: wanted.map((demand) => ({ ...demand, count: counts.get(demand) ?? demand.count })),
+    waiting,
+    doomed: new Set([...certain.map(nameOf), ...stranded.map(({ subject }) => withoutInstance(subject))]),
+  };
+}
+
+/** What ran, under its new id. Of the instances on a node that the change takes away, a service needs only one back. */
+async function earlierDemands({ before, after, edits, absent = [], isRestricted }: Change): Promise<Demand[]> {
+  const ran = demandsMetBy(before);
+  // The scheduler would stop what ACLs hide, and what only hidden constraints allow.
+  const isPartial = ran.some((demand) => !willRun(before, demand)) && (await isRestricted?.());
+  const newIds = new Map(edits?.renames);
+  return ran.map((demand) => {
+    const isHidden = Boolean(isPartial) && !willRun(before, demand);
+    const isLeft = ({ place, node }: Instance): boolean => {
+      const present = findNode(after, place.name);
+      return !present || present.remote?.removed || absent.includes(node) || (isHidden && present.standby);
+    };
+    const instances = instancesFor(before, demand).filter(isInService);
+    // An unmanaged instance keeps running on a node that leaves, and a fence device works while it is stopped.
+    const mustReturn = ({ primitive }: Instance): boolean =>
+      primitive.managed && !primitive.fenceDevice && demand.id === nameOf(demand);
+    const staying = Math.max(instances.filter((each) => !isLeft(each)).length, Number(instances.some(mustReturn)));
+    const name = nameOf(demand);
+    return {
+      ...demand,
+      id: (newIds.get(name) ?? name) + demand.id.slice(name.length),
+      count: isHidden ? staying : Math.min(staying, scheduledCount(before, demand)),
+      isHidden,
+    };
+  });
+}
+
+/** The primitives that a change adds or enables. */
+function newlyWanted({ before, after, edits }: Change): Demand[] {
+  const formerIds = new Map(edits?.renames?.map(([from, to]) => [to, from]));
+  const stage = (cluster: Cluster, id: string): number => {
+    const primitive = copiesOf(cluster, { id }).find(({ removed }) => !removed);
+    if (!primitive || targetRole(primitive) === Role.stopped) return 0;
+    const locations = [...withAncestors(primitive)].flatMap((each) => each.locations);
+    const isUnfinished = locations.some(({ id: rule, constraint = rule }) => constraint.endsWith(UNFINISHED_SUFFIX));
+    return isUnfinished || wantedRole(primitive) === Role.stopped ? 1 : 2;
+  };
+  return (edits ? configuredPrimitives(after.cib) : [])
+    .filter(({ id }) => stage(after, id) > stage(before, formerIds.get(id) || id))
+    .map(({ id }) => ({ id, count: 1, isNew: true }));
+}

@@ -1,0 +1,95 @@
+/** A copy of the CIB in which obstacles are lifted, and which is then played until the cluster is idle. */
+
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { cloneOf, primitivesOf, printableId, within } from '../../cib/cluster/model/relations.js';
+import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
+import { isReachable } from '../../cib/cluster/placement/instances.js';
+import { overrideMeta, resourcesIn, sectionEntries } from '../../cib/view/view.js';
+import type { Element } from '../../cib/xml/element.js';
+import { schedule } from '../scheduler/schedule.js';
+import { SimulatedCluster } from '../simulation/simulated-cluster.js';
+import { simulateTransition } from '../simulation/transition.js';
+import { copiesOf } from './demands.js';
+
+/** Something that may keep an instance down, and the edit that ends it. */
+export interface Lift {
+  /** Completes "down while", as in `node1 is in standby`. */
+  readonly text: string;
+  /** The only service that it holds directly. */
+  readonly service?: string;
+  /** It counts only for a clone that keeps some of its instances. */
+  readonly isPartial?: boolean;
+  /** A start that waits for it has not missed its goal. */
+  readonly defersStart?: boolean;
+  apply(copy: Copy): void;
+}
+
+const MAX_TRANSITIONS = 5;
+/** The attributes that the cluster sets for one node. */
+const OWN_ATTRIBUTE = /^(?:#|fail-count-|last-failure-|(?:standby|maintenance|shutdown|terminate)$)/;
+
+export class Copy extends SimulatedCluster {
+  /** Milliseconds since 1970. */
+  time: number;
+  private elements: Map<string | undefined, Element> | undefined;
+
+  constructor(readonly original: Cluster) {
+    super(original.cib.clone(), Math.floor(original.run.now / 1000));
+    this.time = original.run.now;
+  }
+
+  /** A resource or constraint. */
+  element(id: string | undefined): Element | undefined {
+    const objects = (): Element[] => [
+      ...resourcesIn(this.cib).map(({ element }) => element),
+      ...sectionEntries(this.cib, 'constraints'),
+    ];
+    this.elements ??= new Map(objects().map((each) => [each.id, each]));
+    return this.elements.get(id);
+  }
+
+  configured = (name: string): Element | undefined => this.cib.child('configuration')?.child(name);
+
+  /** Also for its members. */
+  setMeta(resource: Resource, values: Readonly<Record<string, string>>): void {
+    for (const element of new Set([...within(resource)].map(({ xml }) => this.element(xml.id))))
+      if (element) overrideMeta(element, values);
+  }
+
+  /** Ends a node's standby or maintenance mode. A node that runs no agent gets the attributes that agents have set on all the others. */
+  release(node: Node, attribute?: 'standby' | 'maintenance'): void {
+    const state = this.nodeState(node.name, node.id);
+    if (attribute) this.setAttribute(state, attribute, 'false');
+    if (attribute && node.running.length > 0) return;
+    const peers = this.original.nodes.filter(
+      (each) => each !== node && isReachable(each) && !each.standby && each.kind === 'cluster',
+    );
+    const states = peers.map(({ name, id }) => this.nodeState(name, id));
+    for (const [name, value] of peers[0]?.attributes ?? [])
+      if (!OWN_ATTRIBUTE.test(name) && states.every((each) => this.attribute(each, name) !== undefined))
+        this.setAttribute(state, name, value);
+  }
+
+  /** Lets every node promote these primitives, as their agents can. */
+  score(isChosen: (primitive: Primitive) => boolean): void {
+    const chosen = primitivesOf(this.original).filter((each) => cloneOf(each)?.promotable && isChosen(each));
+    for (const name of new Set(chosen.map((each) => `master-${printableId(each)}`)))
+      for (const node of this.original.nodes)
+        if ((node.seen || node.remote) && !(Number(node.attributes.get(name)) > 0))
+          this.setAttribute(this.nodeState(node.name, node.id), name, '10');
+  }
+}
+
+/** The scheduler's result once every action has succeeded. A clone that runs nowhere has no promotion scores yet. */
+export function played(cluster: Cluster, lifts: readonly Pick<Lift, 'apply'>[]): Cluster {
+  const copy = new Copy(cluster);
+  for (const { apply } of lifts) apply(copy);
+  copy.score(({ xml: { id = '' } }) => copiesOf(cluster, { id }).every(({ activeNodes }) => activeNodes.length === 0));
+  const simulated = new SimulatedCluster(copy.cib, Math.floor(copy.time / 1000));
+  for (let round = 1; ; round++) {
+    const next = schedule(copy.cib, { now: copy.time, noCounts: true });
+    if (!next.graph?.synapses.length || round === MAX_TRANSITIONS) return next;
+    simulateTransition(next, next.graph, simulated, [], () => {});
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * The one rule for an instance that is down: it is excused only if the scheduler runs it in a copy of the CIB in which
+ * the excuse is lifted. See docs/design/services.md.
+ */
+
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { outermost } from '../../cib/cluster/model/relations.js';
+import { groupBy } from '../../cib/order/lists.js';
+import { stampText } from '../../cib/time/text.js';
+import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
+import { type Lift, played } from './copy.js';
+import { copiesOf, type Demand, demandsMetBy, scheduledCount, willRun } from './demands.js';
+import { laterTimes } from './later.js';
+import { AGENTS, cleanUp } from './lifts.js';
+
+/** A demand that the cluster will not meet, even if every action succeeds. */
+export interface Shortfall {
+  readonly demand: Demand;
+  /** The instances that will run. */
+  readonly count: number;
+  /** Lifting these lets the others run. Without any, nothing excuses them. */
+  readonly lifts: readonly Lift[];
+  /** They are all requests. */
+  readonly isRequested: boolean;
+}
+
+/** Of more lifts, all are named: finding those that matter takes a play for each. */
+const MAX_REDUCED_LIFTS = 8;
+
+/**
+ * @param requests are lifted first, on their own
+ * @param waits are then lifted too, now and at each later time at which a rule has another result
+ */
+export function shortfallsOf(
+  cluster: Cluster,
+  demands: readonly Demand[],
+  requests: Iterable<Lift>,
+  waits: Iterable<Lift>,
+): Shortfall[] {
+  const doubtful = demands.filter((demand) => !willRun(cluster, demand));
+  if (doubtful.length === 0) return [];
+  const end = played(cluster, []);
+  const short = doubtful.filter((demand) => !willRun(end, demand));
+  const kindOf = (demand: Demand): string =>
+    demand.isNew ? 'new' : scheduledCount(end, demand) > 0 ? 'partial' : 'lost';
+  const own = [...requests];
+  const ending = [...waits];
+  return [...groupBy(short, kindOf)].flatMap(([kind, same]) => {
+    const counts = ({ isPartial }: Lift): boolean => !isPartial || kind === 'partial';
+    const excused = excusesOf(cluster, end, same, own.filter(counts), ending.filter(counts));
+    return same.map((demand) => {
+      const lifts = excused.get(demand) ?? [];
+      const isRequested = lifts.length > 0 && lifts.every((lift) => own.includes(lift));
+      return { demand, count: scheduledCount(end, demand), lifts, isRequested };
+    });
+  });
+}
+
+/** @param end the play of the cluster as it is */
+function excusesOf(
+  cluster: Cluster,
+  end: Cluster,
+  demands: readonly Demand[],
+  requests: readonly Lift[],
+  waits: readonly Lift[],
+): Map<Demand, Lift[]> {
+  const excused = new Map<Demand, Lift[]>();
+  let open = demands;
+  const attempt = (candidates: readonly Lift[]): Cluster => {
+    const all = [...new Map(candidates.map((lift) => [lift.text, lift])).values()];
+    if (all.length === 0 || open.length === 0) return end;
+    const lifted = played(cluster, all);
+    const helped = open.filter((demand) => willRun(lifted, demand));
+    const lifts = helped.length > 0 ? reduced(cluster, all, helped) : all;
+    for (const demand of helped) excused.set(demand, lifts);
+    open = open.filter((demand) => !excused.has(demand));
+    return lifted;
+  };
+  attempt(requests);
+  if (open.length === 0) return excused;
+  // What has failed on its other nodes does not wait for one in standby.
+  const cleaned = cluster.failedOperations.length > 0 ? played(cluster, [{ apply: cleanUp }]) : end;
+  open = open.filter((demand) => !willRun(cleaned, demand));
+  const services = servicesNeededBy(cluster, open);
+  const lifts = [...waits, ...requests].filter(({ service }) => service === undefined || services.has(service));
+  const lifted = attempt(lifts);
+  // The real result cannot show yet what an agent that waits too would set.
+  const startsAgent = demandsMetBy(lifted).some(
+    (each) => !willRun(end, each) && !open.some(({ id }) => id === each.id),
+  );
+  if (demands[0]?.isNew && startsAgent) attempt([...lifts, AGENTS]);
+  for (const time of open.length > 0 ? laterTimes(cluster, services) : []) {
+    const apply: Lift['apply'] = (copy) => {
+      copy.time = 1000 * time;
+    };
+    attempt([...lifts, { text: `a time rule applies (until ${stampText(time)})`, apply }]);
+  }
+  return excused;
+}
+
+function reduced(cluster: Cluster, all: Lift[], demands: readonly Demand[]): Lift[] {
+  let needed = all;
+  for (const lift of all.length > MAX_REDUCED_LIFTS ? [] : all) {
+    const rest = needed.filter((each) => each !== lift);
+    const end = rest.length > 0 && played(cluster, rest);
+    if (end && demands.every((demand) => willRun(end, demand))) needed = rest;
+  }
+  return needed;
+}
+
+/** Their own services, and the mandatory dependencies. Only a new resource waits for a node that it has not run on. */
+function servicesNeededBy(cluster: Cluster, demands: readonly Demand[]): Set<string> {
+  const { resources, dependencies } = dependencyGraph(cluster);
+  const serviceOf = new Map(resources.map(({ id, service }) => [id, service]));
+  const required = dependencies.filter(({ mandatory, kind }) => mandatory && kind !== 'anti-colocation');
+  const needs = groupBy(required, ({ dependent }) => serviceOf.get(dependent));
+  const providers = demands[0]?.isNew ? cluster.nodes.flatMap(({ remote }) => remote?.container ?? remote ?? []) : [];
+  const own = [...demands.flatMap((demand) => copiesOf(cluster, demand)), ...providers];
+  const services = new Set(own.map((each) => outermost(each).id));
+  for (const service of services)
+    for (const { needs: id } of needs.get(service) ?? []) services.add(serviceOf.get(id) ?? id);
+  return services;
+}
