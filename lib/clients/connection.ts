@@ -9,6 +9,7 @@ import { nextSerial } from '../os/serial.js';
 import type { Stream } from './daemon-stream.js';
 import { connectToDaemon } from './listener.js';
 import { awaitReply } from './reply.js';
+import { standIns } from './stand-ins.js';
 
 /** A reply of any size comes as one frame. */
 const MAX_FRAME_BYTES = 0x7fff_ffff;
@@ -39,6 +40,8 @@ interface PendingRequest {
  * @throws CibError `ENOTCONN` if it does not run, `EACCES` if it does not serve this user
  */
 export async function connectDaemon(name: DaemonName, env: LocationEnvironment, program: string): Promise<Connection> {
+  const standIn = standIns.find?.();
+  if (standIn) return standIn.connect(name, program);
   const { stream } = await connectToDaemon(socketPaths(name, env));
   return connectionOver(stream, program);
 }

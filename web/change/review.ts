@@ -48,12 +48,12 @@ export const waiterOf = ({ now, waiter }: Requester): Waiter =>
   waiter ?? { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) };
 
 /** `applyChange` demands the user's consent to errors. */
-const settingsFor = ({ user, now }: Requester): TransactionSettings => ({
+const settingsFor = ({ user, now, waiter }: Requester): TransactionSettings => ({
   acceptsErrors: true,
   checks: defaultChecks({ ...process.env, CIB_user: user }),
   env: { ...process.env, CIB_user: user },
   now: () => new Date(now()),
-  removal: { waiter: waiterOf({ now }) },
+  removal: { waiter: waiterOf({ now, waiter }) },
 });
 
 export const operationSettings = (requester: Requester): TransactionSettings => ({

@@ -11,6 +11,7 @@ import type { Stream } from '../daemon-stream.js';
 import { connectToDaemon } from '../listener.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
 import { awaitReply } from '../reply.js';
+import { standIns } from '../stand-ins.js';
 import type {
   ClientEnvironment,
   HistoryRange,
@@ -47,6 +48,8 @@ export async function openLive(env: ClientEnvironment, program: string, about: A
 }
 
 async function openOurs(env: ClientEnvironment, program: string, about: About): Promise<LiveClient> {
+  const standIn = standIns.find?.();
+  if (standIn) return standIn.openCib(program, about.command);
   const { stream, path } = await connectToDaemon(socketPaths('cib', env));
   const client = new Connection(stream, path, (env.OCF_RESOURCE_INSTANCE ?? env.DRBD_RESOURCE) !== undefined);
   client.sendHello(env, program, about);
