@@ -13,6 +13,10 @@ import { readError } from '../../../lib/ipc/message.js';
 import type { SocketConnection } from '../../../lib/os/net/socket-listener.js';
 import type { Socket } from './process.js';
 
+export interface ClientSocket extends Pick<Socket, 'call' | 'onClosed'> {
+  readonly toClient: { send(deliver: () => void): void };
+}
+
 interface Answer {
   readonly done: Buffer;
   readonly text: string;
@@ -69,10 +73,11 @@ function openSession(driver: Driver, id: number, send: (data: Buffer) => void): 
  */
 export function cibClient(
   driver: Driver,
-  socket: Socket,
+  socket: ClientSocket,
   id: number,
   program: string,
   remoteNode?: string,
+  command?: string,
 ): LiveClient {
   const waiting = new Map<number, Waiter>();
   const listeners = new Set<(change: Notification) => void>();
@@ -94,7 +99,7 @@ export function cibClient(
   });
   const feed = openSession(driver, id, (data) => reader.push(data));
   if (remoteNode) feed(encodeFrame(FRAME.relayed, 0, remoteNode));
-  feed(encodeFrame(FRAME.hello, helloId(), writeHello({ program })));
+  feed(encodeFrame(FRAME.hello, helloId(), writeHello({ program, ...(command && { command }) })));
   const exchange = (kind: FrameKind, body: string) =>
     socket.call<Answer>((reply, fail) => {
       waiting.set(++lastRequest, { chunks: [], reply, fail });

@@ -1,0 +1,69 @@
+/** The deliberate exceptions to the promises. docs/design/promises.md has a row for each, under the same name. */
+import { isRefused } from '../oracles/fairness.js';
+import type { Run } from '../play/play.js';
+import { does, type Entry, earlier, failsWith, goesBy, inEither, witness } from './entry.js';
+
+const REFUSALS = ['false refusal', 'answers differ'] as const;
+const FAILURES = ['false failure', 'answers differ'] as const;
+
+const PCS_ROUTES = ['pcs', 'pushed file', 'redirected file'];
+
+const refusedWith = (message: RegExp) => inEither((run: Run) => isRefused(run) && failsWith(run, message));
+
+export const DIFFERENCES: readonly Entry[] = [
+  {
+    name: 'A trial must be able to test and revert its change',
+    kinds: REFUSALS,
+    covers: refusedWith(/--rollback-on-failure cannot cover/),
+    witness: witness({ kind: 'maintain cluster', isOn: false }, 'crm command', {
+      follow: 'rollback',
+      circumstances: [earlier({ kind: 'maintain cluster', isOn: true })],
+    }),
+  },
+  {
+    name: '`pcs --wait` checks only the goal of its command',
+    kinds: ['outage confirmed', 'answers differ'],
+    covers: inEither(
+      (run) =>
+        goesBy(run, ...PCS_ROUTES) && run.way.follow === 'wait' && run.status === 0 && !does(run, 'move and clear'),
+    ),
+    witness: witness({ kind: 'property', name: 'symmetric-cluster', value: 'false' }, 'pushed file', {
+      follow: 'wait',
+    }),
+  },
+  {
+    name: 'A followed `apply` answers for all resources of its files',
+    kinds: FAILURES,
+    covers: inEither(
+      (run) => goesBy(run, 'applied file', 'library transaction') && failsWith(run, /still not running/),
+    ),
+    witness: witness({ kind: 'describe', target: 'db' }, 'applied file', {
+      follow: 'follow',
+      constraints: [{ type: 'rule', target: 'app', condition: 'rak ne 1', score: '-INFINITY', spelling: 'id' }],
+    }),
+  },
+  {
+    name: 'The low-level tools delete no references',
+    kinds: REFUSALS,
+    covers: inEither(
+      (run) => does(run, 'delete') && goesBy(run, 'tool', 'cibadmin') && failsWith(run, /does not conform/),
+    ),
+    witness: witness({ kind: 'delete', target: 'db' }, 'tool', {
+      constraints: [{ type: 'order', target: 'app', other: 'db', spelling: 'id' }],
+    }),
+  },
+  {
+    name: 'A running node cannot be removed',
+    kinds: REFUSALS,
+    covers: inEither((run) => does(run, 'remove node') && failsWith(run, /is still active/)),
+    witness: witness({ kind: 'remove node', node: 'node3' }, 'crm command'),
+  },
+  {
+    name: 'Removing an unmanaged resource that runs needs force',
+    kinds: REFUSALS,
+    covers: refusedWith(/will be stopped although it is unmanaged or in maintenance/),
+    witness: witness({ kind: 'delete', target: 'db' }, 'crm command', {
+      circumstances: [earlier({ kind: 'manage', target: 'db', isOn: false })],
+    }),
+  },
+];

@@ -1,0 +1,75 @@
+/** Promise 4, and the second half of promise 2: every route gives the same answer, and a harmless change gets status 0. */
+import { CLONES, type Intent, NODES, primitivesOf, REMOTE_NODE } from '../cases/case.js';
+import { formsOf } from '../cases/forms.js';
+import { valuesIn } from '../cases/names.js';
+import { DIRECT, play, type Run } from '../play/play.js';
+import { isRequest } from '../play/waits.js';
+import { missedGoals } from './goals.js';
+import { healthyFenced } from './harm.js';
+import type { Findings } from './violation.js';
+
+export const isRefused = ({ status, writes }: Run): boolean => status !== 0 && writes.length === 0;
+
+/** It has a misspelled name or value, which a front end may refuse. */
+export const isMistyped = (intent: Intent): boolean =>
+  valuesIn(intent, ['node']).some((node) => ![...NODES, REMOTE_NODE].includes(node)) ||
+  /is-manged|flase|maintenence|nod1|pingdd|rak /.test(JSON.stringify(intent));
+
+/** Whether the user gets what they have asked for, and nothing else stops. */
+function isHarmless(run: Run): boolean {
+  const { given, outages, secondCopies } = run;
+  // A user who places one resource has not asked for another to stop.
+  const isPlacement = given.change.some((each) => isRequest(each) && ['move', 'constrain'].includes(each.kind));
+  const down = isPlacement ? outages?.atFirst : outages?.unrequested;
+  return down?.length === 0 && missedGoals(run).length + secondCopies.length + healthyFenced(run).length === 0;
+}
+
+/** Whether a command that leaves the configuration as it was has no reason to refuse. */
+function isUnhindered({ given: { change, circumstances, configuration }, before }: Run): boolean {
+  const { constraints, capacities, stickiness } = configuration;
+  const isPossible = (intent: Intent): boolean => {
+    if (intent.kind !== 'move and clear') return ['restart', 'cleanup', 'refresh', 'relocate'].includes(intent.kind);
+    const isThere = primitivesOf(intent.target).some((name) => before.places.get(name)?.includes(intent.node));
+    return stickiness !== '0' && !CLONES.includes(intent.target) && !isThere;
+  };
+  return circumstances.length + constraints.length === 0 && !capacities && change.every(isPossible);
+}
+
+const countsOf = ({ after }: Run): string =>
+  [...after.places]
+    .map(([name, nodes]) => `${nodes.length} ${name}`)
+    .sort()
+    .join(', ');
+
+const answerOf = (run: Run): string => (isRefused(run) ? 'refused' : run.status === 0 ? 'accepted' : 'failed');
+
+/** For a command with several writes, its own run shows whether it has done any harm. */
+async function checkFailure(run: Run, findings: Findings): Promise<void> {
+  const { given, way, before, after } = run;
+  if (given.change.some(isMistyped)) return;
+  const kind = isRefused(run) ? 'false refusal' : 'false failure';
+  if (given.change.every((intent) => formsOf(intent).edit || intent.kind === 'ticket')) {
+    const direct = await play({ ...given, interferences: [], way: { ...way, route: DIRECT, follow: 'no' } });
+    findings.check(kind, run, [isHarmless(direct) && 'the same edit does only what was asked'], direct);
+  } else if (kind === 'false failure') {
+    const isWhole = [...before.places].every(([name, nodes]) => (after.places.get(name)?.length ?? 0) >= nodes.length);
+    const isDone = given.change[0]?.kind === 'relocate' || missedGoals(run).length === 0;
+    findings.check(kind, run, [isWhole && isDone && 'no action has failed, and all still runs']);
+  } else findings.check(kind, run, [isUnhindered(run) && 'nothing stands in its way']);
+}
+
+export async function checkFairness(run: Run, findings: Findings): Promise<void> {
+  const { given, way, status, happened } = run;
+  const { otherWay } = given;
+  if (happened.length > 0) return;
+  if (status !== 0) await checkFailure(run, findings);
+  if (!otherWay || otherWay.follow !== way.follow) return;
+  const other = await play({ ...given, way: otherWay, otherWay: way });
+  const [answer, otherAnswer] = [run, other].map(answerOf);
+  const [counts, otherCounts] = [run, other].map(countsOf);
+  const difference =
+    answer === otherAnswer
+      ? counts !== otherCounts && `runs ${counts}, but ${otherCounts}`
+      : `${answer}, but ${otherAnswer}`;
+  findings.check('answers differ', run, [difference], other);
+}

@@ -1,0 +1,22 @@
+/** Promise 5: nothing temporary outlives a command, even if that is killed, or gets into a copy of the configuration. */
+import type { Run } from '../play/play.js';
+import { factsOf, possibleFacts, without } from './facts.js';
+import { lastingFacts } from './reverts.js';
+import type { Findings } from './violation.js';
+
+export function checkLeftovers(run: Run, findings: Findings): void {
+  const { before, after, afterExports, backups, given } = run;
+  const possible = [factsOf(before.cib), ...possibleFacts(run)];
+  const pristine = factsOf(run.pristine);
+  // Ungrouping has no edit that says which constraints it takes along.
+  const permanent = given.change[0]?.kind === 'ungroup' ? [] : lastingFacts(run).filter((fact) => pristine.has(fact));
+  const strays = (facts: ReadonlySet<string>): string[] => [
+    ...without(facts, ...possible, pristine),
+    ...without(permanent, facts).map((fact) => `missing: ${fact}`),
+  ];
+  const left = strays(factsOf(after.cib));
+  if (run.writes.length > 0) findings.check('leftover', run, left);
+  const copies = [...backups, ...(afterExports ? [afterExports.cib] : [])];
+  const copied = copies.flatMap((copy) => strays(factsOf(copy)));
+  if (copies.length > 0) findings.check('leftover in a copy', run, without(copied, new Set(left)));
+}

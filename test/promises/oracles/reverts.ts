@@ -1,0 +1,40 @@
+/** Promise 3: no change silently reverts a colleague's, or ends an operator's stop, standby or maintenance mode. */
+import type { Run } from '../play/play.js';
+import { factsOf, possibleFacts, without } from './facts.js';
+import type { Findings } from './violation.js';
+
+/** Whether a warning names the object of a fact. */
+function isAnnounced(fact: string, output: string): boolean {
+  const subject = /^(?:constraint )?(\S+)/.exec(fact)?.[1] ?? '';
+  return output.split('\n').some((line) => /overwrit|revert/i.test(line) && line.includes(subject));
+}
+
+/** The facts that hold whether or not the change is made, and whenever. */
+export function lastingFacts(run: Run): string[] {
+  const [first = [], ...others] = possibleFacts(run);
+  return [...first].filter((fact) => others.every((facts) => facts.has(fact)));
+}
+
+export function checkReverts(run: Run, findings: Findings): void {
+  const { before, after, afterExports, output } = run;
+  const [pristine, earlier, facts] = [run.pristine, before.cib, after.cib].map(factsOf) as [
+    Set<string>,
+    Set<string>,
+    Set<string>,
+  ];
+  const added = without(lastingFacts(run), pristine);
+  const operators = added.filter((fact) => earlier.has(fact));
+  const colleagues = without(added, earlier);
+  if (operators.length > 0) findings.check("operator's state ended", run, without(operators, facts));
+  const reverted = without(colleagues, facts).filter((fact) => !isAnnounced(fact, output));
+  if (colleagues.length > 0) findings.check("colleague's change reverted", run, reverted);
+  if (!afterExports) return;
+  const later = factsOf(afterExports.cib);
+  const undone = [...without(facts, later), ...without(later, facts).filter((fact) => earlier.has(fact))];
+  const silent = undone.filter((fact) => !isAnnounced(fact, afterExports.output));
+  findings.check(
+    "colleague's change reverted",
+    run,
+    silent.map((fact) => `by the later copy: ${fact}`),
+  );
+}

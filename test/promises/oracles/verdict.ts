@@ -1,0 +1,93 @@
+/** Promise 2, first half: status 0 of a followed change is true, and so is the rest of its verdict. */
+import { MONITOR_MS } from '../cases/configuration.js';
+import { edited } from '../cases/forms.js';
+import { primitiveOf } from '../cluster/witness.js';
+import type { Run } from '../play/play.js';
+import { factsOf, without } from './facts.js';
+import { missedGoals } from './goals.js';
+import type { Findings } from './violation.js';
+
+/** For an event to reach the command, and for its last requests. */
+const LATENCY_MS = 1100;
+
+export const hasHappened = ({ happened }: Run, ...kinds: string[]): boolean =>
+  happened.some(({ value }) => kinds.includes(value.kind));
+
+/** A trial is judged before its confirmation. */
+const judgedAt = ({ writes, atExit }: Run): number =>
+  writes.find(({ value }) => value.operation === 'confirm')?.time ?? atExit.time;
+
+const isKnown = (run: Run, { time }: { time: number }): boolean => time < judgedAt(run) - LATENCY_MS;
+
+/** Without a colleague, a lost node or an earlier failure, only the change can have caused a start. */
+function failedStarts(run: Run): string[] {
+  if (hasHappened(run, 'colleague writes', 'node dies', 'second job')) return [];
+  const first = run.agentRuns.find(({ hasFailed }) => hasFailed);
+  return first?.action === 'start' && isKnown(run, first) ? [`the start of ${first.resource} has failed`] : [];
+}
+
+/** A soak has to notice the death of a service that the change has restarted. */
+function deathsInSoak(run: Run): string[] {
+  const { way, deaths, given } = run;
+  if (way.follow !== 'soak') return [];
+  const changed = given.change.flatMap((intent) => (intent.kind === 'parameter' ? intent.target : []));
+  const noticeable = deaths.filter(({ time }) => isKnown(run, { time: time + MONITOR_MS + LATENCY_MS }));
+  return noticeable.flatMap(({ value }) => (changed.some((id) => id === value) ? `${value} has died` : []));
+}
+
+/** The configuration has the change at the verdict, and the agents have run with it. */
+function missingEffects(run: Run): string[] {
+  const { before, atExit, given, way, happened, agentRuns } = run;
+  if (happened.some((each) => !isKnown(run, each) && each.value.kind === 'colleague writes')) return [];
+  const facts = factsOf(atExit.cib);
+  const lost = without(factsOf(edited(before.cib, given.change, way.spelling)), factsOf(before.cib), facts);
+  const isOverwritable = (fact: string): boolean => !hasHappened(run, 'colleague writes') || fact.includes('the state');
+  const isDeferred = [...factsOf(before.cib), ...facts].some((fact) => /maintenance|unmanaged/.test(fact));
+  const stale = given.change.flatMap((intent) => {
+    if (intent.kind !== 'parameter' || isDeferred || happened.length > 0 || !atExit.places.has(intent.target))
+      return [];
+    const own = agentRuns.filter(
+      ({ resource, time }) => primitiveOf(resource) === intent.target && time <= atExit.time,
+    );
+    const start = own.findLastIndex(({ action }) => action === 'start');
+    if (own[start]?.state !== intent.value) return `${intent.target} runs with its old parameter`;
+    return own.slice(start).some(({ action }) => action === 'monitor') ? [] : 'the verdict precedes the first monitor';
+  });
+  return [...lost.filter(isOverwritable).map((fact) => `not configured: ${fact}`), ...stale];
+}
+
+function untrueParts(run: Run): (string | false)[] {
+  const { verdict, agentRuns, fencings, status } = run;
+  if (!verdict) return [];
+  const keyOf = ({ action, resource, node }: { action: string; resource: string; node: string }): string =>
+    `${action} of ${resource} on ${node}`;
+  const ran = new Set(agentRuns.map(keyOf));
+  const failed = new Set(agentRuns.filter(({ hasFailed }) => hasFailed).map(keyOf));
+  const reported = [...verdict.actions, ...(verdict.trial?.actions ?? [])].filter(
+    ({ resource }) => resource !== 'fence',
+  );
+  const named = [...(verdict.fenced ?? []), ...(verdict.trial?.fenced ?? [])];
+  // A command that has stalled prints what it knew before, and none knows what preceded its write.
+  const since = hasHappened(run, 'stall', 'second job') ? undefined : run.writes[0]?.time;
+  const omitted = fencings.filter(
+    (each) => since && each.time > since && isKnown(run, each) && !named.includes(each.node),
+  );
+  return [
+    ...without(reported.map(keyOf), ran).map((key) => `${key} did not run`),
+    ...without(verdict.failures.map(keyOf), failed).map((key) => `${key} did not fail`),
+    ...omitted.map(({ node }) => `the answer omits the fencing of ${node}`),
+    status === 0 && verdict.failures.length > 0 && 'status 0 with a failure',
+  ];
+}
+
+export function checkVerdict(run: Run, findings: Findings): void {
+  const { outages, given, happened } = run;
+  if (run.verdict) findings.check('untrue report', run, untrueParts(run));
+  if (!outages) return;
+  findings.check('outage confirmed', run, outages.lasting);
+  findings.check('failure confirmed', run, [...failedStarts(run), ...deathsInSoak(run)]);
+  findings.check('change not in effect', run, missingEffects(run));
+  const moves = missedGoals(run).filter(({ kind }) => kind === 'relocate' || kind === 'move and clear');
+  if (happened.length === 0 && given.change.some(({ kind }) => kind === 'relocate' || kind === 'move and clear'))
+    findings.check('goal missed', run, [moves.map(({ kind }) => kind).join()]);
+}

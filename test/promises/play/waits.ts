@@ -1,0 +1,70 @@
+/** Finds the instances that stay down when every wait has ended, by ending the waits in the cluster. */
+import { EPOCH_MS } from '../../simulator/host.js';
+import { type Case, CREATED, type Intent, primitivesOf } from '../cases/case.js';
+import { SOON_MS } from '../cases/constraints.js';
+import { edited } from '../cases/forms.js';
+import { valuesIn } from '../cases/names.js';
+import type { Places } from '../cluster/witness.js';
+import type { World } from '../cluster/world.js';
+import type { State } from './play.js';
+
+/** Each lists the names of `Places` that have too few instances. */
+export interface Outages {
+  /** Once the cluster is idle, except what the change stops or deletes by name. */
+  readonly atFirst: readonly string[];
+  /** Those of them that stay down when the change's requests to stop something are taken back. */
+  readonly unrequested: readonly string[];
+  /** Those of them that stay down when all other waits end too. */
+  readonly lasting: readonly string[];
+}
+
+/** Whether the user asks for instances to stop, or to leave a node. */
+export function isRequest(intent: Intent): boolean {
+  if (intent.kind === 'standby') return intent.isOn;
+  if (intent.kind === 'ticket') return !intent.isOn;
+  if (intent.kind === 'constrain')
+    return intent.constraint.type === 'location' && intent.constraint.score === '-INFINITY';
+  return ['stop', 'delete', 'demote', 'count', 'ban', 'move', 'stop by hand'].includes(intent.kind);
+}
+
+function wantedInstances(change: readonly Intent[], before: Places): Map<string, number> {
+  const wanted = new Map([...before].map(([name, nodes]) => [name, nodes.length]));
+  if (change.some(({ kind }) => kind === 'create')) wanted.set(CREATED, 1);
+  for (const intent of change) {
+    if (intent.kind !== 'stop' && intent.kind !== 'delete') continue;
+    for (const name of primitivesOf(intent.target)) for (const key of [name, `${name} promoted`]) wanted.delete(key);
+  }
+  return wanted;
+}
+
+export async function endWaits(world: World, given: Case, before: State, after: State): Promise<Outages> {
+  const { change, way } = given;
+  const wanted = wantedInstances(change, before.places);
+  const lacking = (names: readonly string[], places = world.witness.places): string[] =>
+    names.filter((name) => (places.get(name)?.length ?? 0) < (wanted.get(name) ?? 0));
+  const kept = change.filter((intent) => !isRequest(intent));
+  const atFirst = lacking([...wanted.keys()], after.places);
+  let unrequested = atFirst;
+  if (atFirst.length > 0 && kept.length < change.length) {
+    if (change.some(({ kind }) => kind === 'ticket')) await world.carryOut([{ kind: 'ticket', isOn: true }]);
+    await world.configure(edited(before.cib, kept, way.spelling));
+    await world.settle();
+    unrequested = lacking(atFirst);
+  }
+  if (unrequested.length === 0) return { atFirst, unrequested, lasting: [] };
+  await world.carryOut([{ kind: 'ticket', isOn: true }]);
+  const isLeftOn = (intent: Intent): boolean => !/^(?:maintain|manage)/.test(intent.kind);
+  await world.configure(edited(world.pristine, kept.filter(isLeftOn), way.spelling));
+  if (world.absentNode && given.interferences.some(({ kind }) => kind === 'node dies')) {
+    await world.settle();
+    world.cluster.startNode(world.absentNode);
+  }
+  await world.settle();
+  let lasting = lacking(unrequested);
+  if (lasting.length > 0 && valuesIn(given, ['condition']).includes('until soon')) {
+    await world.pass(EPOCH_MS + SOON_MS - world.now);
+    await world.settle();
+    lasting = lacking(lasting);
+  }
+  return { atFirst, unrequested, lasting };
+}
