@@ -6,6 +6,5 @@ import { buildJs } from './typescript.mjs';
 
 bootstrap();
 buildJs();
-/** @type {typeof import('../completions/main.js')} */
 const { writeReference } = await import(pathToFileURL(at('dist', 'js', 'completions', 'main.js')).href);
 await writeReference(at('docs', 'reference'));

@@ -67,6 +67,7 @@ export function checkTypes() {
   // tsconfig.json merges this directory with shell/library.
   writeResultTypes(at('dist', 'result-types'));
   step('Checking types', () => {
-    for (const project of PROJECTS) tsc('-p', project, '--noEmit');
+    // Each further checker would resolve the shared types again, which costs more CPU time than it saves in waiting.
+    for (const project of PROJECTS) tsc('-p', project, '--noEmit', '--checkers', '1');
   });
 }
