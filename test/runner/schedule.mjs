@@ -10,7 +10,7 @@ import { SUITES } from './suites.mjs';
 
 /** Matches a file that runs itself again, waits on a terminal, or does work before its tests begin. */
 const NEEDS_OWN_PROCESS = /from '.*\/(?:namespace|pty)\.js'|^const .* = await /m;
-/** Directories whose files each have a process. */
+/** Directories whose files each have a process, except in `npm test`, where the simulations run few seeds. */
 const UNSHARED = new Set(['companions', 'integration/docs', 'integration/simulator', 'long', 'simulator', 'system']);
 /** A directory that takes longer is divided, so that more processors and shards can share it. */
 const MAX_BATCH_SECONDS = 90;
@@ -22,12 +22,13 @@ const secondsOf = (tests) => tests.reduce((sum, { seconds }) => sum + seconds, 0
 
 /**
  * Files with the same key can share a process.
- * @param {string} file
+ * @param {{ file: string, suite?: object }} test
  */
-function processKey(file) {
+function processKey({ file, suite }) {
   const [top = ''] = nameOf(file).split('/');
   const directory = top === 'integration' ? dirname(nameOf(file)) : top;
-  return UNSHARED.has(directory) || NEEDS_OWN_PROCESS.test(readFileSync(file, 'utf8')) ? file : directory;
+  const isUnshared = suite !== SUITES.default && UNSHARED.has(directory);
+  return isUnshared || NEEDS_OWN_PROCESS.test(readFileSync(file, 'utf8')) ? file : directory;
 }
 
 /**
@@ -41,7 +42,7 @@ export function scheduleBatches(tests) {
   /** @type {Test[][]} */
   const full = [];
   for (const test of tests) {
-    const key = `${test.suite?.command} ${processKey(test.file)}`;
+    const key = `${test.suite?.command} ${processKey(test)}`;
     const batch = open.get(key) ?? [];
     const isFull = batch.length > 0 && secondsOf(batch) + test.seconds > MAX_BATCH_SECONDS;
     if (isFull) full.push(batch);
