@@ -90,6 +90,16 @@ t.test('--failed resumes a run that was killed', async (t) => {
   t.strictSame(npmTest('--all --failed').ran, EVERYTHING.slice(3));
 });
 
+t.test('a slow unit test runs in the integration suite, or if a filter matches it', async (t) => {
+  const list = join(cwd, 'test/runner/slow.mjs');
+  const original = readFileSync(list);
+  t.teardown(() => writeFileSync(list, original));
+  writeFileSync(list, "export const SLOW_TESTS = ['cib/unit'];");
+  t.strictSame(npmTest('--verbose').ran, ['lint', 'shell/both quick', 'simulator/seeded quick']);
+  t.strictSame(npmTest('cib/').ran, ['cib/unit quick']);
+  t.strictSame(npmTest('--all').ran, [...EVERYTHING.slice(0, -1), 'cib/unit']);
+});
+
 const git = (line: string) => execSync(`git -c user.name=test -c user.email=test@example.com ${line}`, { cwd });
 
 const skip = spawnSync('git', ['--version']).error !== undefined && 'git is not installed';

@@ -79,7 +79,8 @@ export function findTests(suites, filters, tier) {
       const file = `${TESTS}/${path}`;
       const source = readFileSync(file, 'utf8');
       const suite = suites.findLast(({ includes }) => includes(path, source));
-      if (!suite || (tier && suite === SUITES.system && !isInTier(tier, file))) return [];
+      if (!suite || (filters.length === 0 && suite.needsFilter?.(path))) return [];
+      if (tier && suite === SUITES.system && !isInTier(tier, file)) return [];
       const name = nameOf(file);
       const variant = suite.variant?.(path);
       const id = variant ? `${name} (${variant})` : name;

@@ -1,11 +1,13 @@
 /** The test suites: which files each one runs, and how. Paths are relative to test/. */
 import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
+import { SLOW_TESTS } from './slow.mjs';
 
 /**
  * @typedef {object} Suite
  * @property {string} command
  * @property {(path: string, source: string) => boolean} includes
+ * @property {(path: string) => boolean} [needsFilter] whether a run without filters omits this included file
  * @property {(path: string) => string | undefined} [variant] set if the file does less or more work here than in CI
  * @property {number} jobs
  */
@@ -13,6 +15,7 @@ import { availableParallelism } from 'node:os';
 const isIn = (path, ...folders) => folders.some((folder) => path.startsWith(`${folder}/`));
 const isSystem = (path) => isIn(path, 'system', 'companions');
 const isLong = (path) => isIn(path, 'long');
+const isSlow = (path) => SLOW_TESTS.includes(path.replace(/\.test\.js$/, ''));
 const isSeeded = (source) => /from '[^']*\/(?:law|property|seeds)\.js'/.test(source);
 /** The unit tests that run commands. */
 const RUN_COMMANDS = [
@@ -29,6 +32,7 @@ export const SUITES = {
   default: {
     command: 'npm test',
     includes: (path) => !isSystem(path) && !isLong(path) && !isIn(path, 'integration'),
+    needsFilter: isSlow,
     variant: (path) => (isIn(path, 'simulator') ? 'quick' : undefined),
     jobs: JOBS,
     fileTimeoutSeconds: 600,
@@ -37,7 +41,7 @@ export const SUITES = {
   integration: {
     command: 'npm run test:integration',
     // The simulations run with all their seeds, and the front ends' unit tests count for the check of commands.
-    includes: (path) => isIn(path, 'integration', 'simulator', ...RUN_COMMANDS),
+    includes: (path) => isSlow(path) || isIn(path, 'integration', 'simulator', ...RUN_COMMANDS),
     recordsCommands: true,
     jobs: JOBS,
     fileTimeoutSeconds: 900,

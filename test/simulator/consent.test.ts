@@ -7,6 +7,7 @@ import { judgeConsent, TURNS } from './stack/consent.js';
 import { STORIES } from './stack/consent-lines.js';
 
 const SEEDS = 2 * TURNS.length;
+const QUICK_SEEDS = 2;
 const LEVELS = ['resource', 'node', 'maintenance', 'site'];
 /** Their effect depends on their arguments, but is never `edits`. */
 const WITHOUT_STORY = ['node clearstate', 'node fence', 'resource secret'];
@@ -21,7 +22,7 @@ t.test('each command that edits has a story', async (t) => {
 
 t.test('the agents do only what the user was shown', async (t) => {
   const seen = new Set<string>();
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(SEEDS); seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(SEEDS, QUICK_SEEDS); seed++) {
     const judged = judgeConsent(seed).then((facts) => facts.map((fact) => seen.add(fact)));
     await t.resolves(judged, `SEED=${seed}`);
   }

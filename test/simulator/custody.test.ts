@@ -4,7 +4,7 @@ import { CustodyStory, Minorities, setting } from './custody-story.js';
 import { Random } from './random.js';
 import { FIRST_SEED as FIRST, simulationSeeds } from './seeds.js';
 
-const SEEDS = simulationSeeds(40);
+const SEEDS = simulationSeeds(40, 2);
 const SUCCESS = { version: Object };
 
 async function cluster(size = 2, properties: Record<string, string> = {}) {

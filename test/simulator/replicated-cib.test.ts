@@ -3,7 +3,7 @@ import { OperatorStory } from './cib-operator-story.js';
 import { CibStory } from './cib-story.js';
 import { FIRST_SEED as FIRST, simulationSeeds } from './seeds.js';
 
-const SEEDS = simulationSeeds(60);
+const SEEDS = simulationSeeds(60, 3);
 const MINUTES = Number(process.env['MINUTES'] ?? 0.3);
 
 t.test('the CIBs of a cluster agree, and hold what was acknowledged', async (t) => {

@@ -3,6 +3,7 @@ import { FIRST_SEED, simulationSeeds } from './seeds.js';
 import { playSecret } from './stack/secrets.js';
 
 const SEEDS = 25;
+const QUICK_SEEDS = 1;
 const FACTS = [
   'primitive',
   'group',
@@ -24,7 +25,7 @@ t.test(
   'after an acknowledged change, no start or probe gets the old value, and no healthy node is fenced',
   async (t) => {
     const seen = new Set<string>();
-    for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(SEEDS); seed++) {
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(SEEDS, QUICK_SEEDS); seed++) {
       const played = playSecret(seed).then((facts) => facts.map((fact) => seen.add(fact)));
       await t.resolves(played, `SEED=${seed}`);
     }

@@ -7,6 +7,6 @@ export const FIRST_SEED = Number(process.env['SEED'] ?? process.env['FIRST_SEED'
 export const seedsOr = (usual: number): number =>
   Number(process.env['SEEDS'] ?? (process.env['SEED'] === undefined ? usual : 1));
 
-/** For the tests in this directory: `npm test` runs a tenth of the seeds, and the integration suite all of them. */
-export const simulationSeeds = (usual: number): number =>
-  seedsOr(process.env['METRONOME_QUICK'] ? Math.ceil(usual / 10) : usual);
+/** For the tests in this directory: `npm test` runs the quick number of seeds, and the integration suite all of them. */
+export const simulationSeeds = (usual: number, quick: number = Math.ceil(usual / 10)): number =>
+  seedsOr(process.env['METRONOME_QUICK'] ? quick : usual);

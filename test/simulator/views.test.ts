@@ -3,6 +3,7 @@ import { FIRST_SEED, simulationSeeds } from './seeds.js';
 import { judgeViews } from './stack/views.js';
 
 const SEEDS = 40;
+const QUICK_SEEDS = 2;
 const FACTS = [
   'running',
   'stopped',
@@ -22,7 +23,7 @@ const FACTS = [
 
 t.test('all views agree with the agents, and removing the causes that they name starts a service', async (t) => {
   const seen = new Set<string>();
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(SEEDS); seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + simulationSeeds(SEEDS, QUICK_SEEDS); seed++) {
     const judged = judgeViews(seed).then((facts) => facts.map((fact) => seen.add(fact)));
     await t.resolves(judged, `SEED=${seed}`);
   }
