@@ -20,7 +20,8 @@ for (const { site = BASE, setting = [], change, down } of [
     down: /not running: db/,
   },
   {
-    change: ['location l db rule -inf: #uname ne n3', 'location cli-ban-agents-on-n3 agents -inf: n3'],
+    site: [...BASE, 'node n3: n3'],
+    change: ['location l db rule -inf: #uname ne n3', 'location cli-ban-agents-on-n2 agents -inf: n2'],
     down: /not running: db/,
   },
   { change: ['colocation x inf: agents db'], down: /only 1 of 2 instances running: agent/ },
