@@ -85,10 +85,8 @@ function excusesOf(
   const lifts = [...waits, ...requests].filter(({ service }) => service === undefined || services.has(service));
   const lifted = attempt(lifts);
   // The real result cannot show yet what an agent that waits too would set.
-  const startsAgent = demandsMetBy(lifted).some(
-    (each) => !willRun(end, each) && !open.some(({ id }) => id === each.id),
-  );
-  if (demands[0]?.isNew && startsAgent) attempt([...lifts, AGENTS]);
+  const isAgent = (each: Demand): boolean => !willRun(end, each) && !open.some(({ id }) => id === each.id);
+  if (open[0]?.isNew && demandsMetBy(lifted).some(isAgent)) attempt([...lifts, AGENTS]);
   for (const time of open.length > 0 ? laterTimes(cluster, services) : []) {
     const apply: Lift['apply'] = (copy) => {
       copy.time = 1000 * time;
