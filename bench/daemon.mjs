@@ -111,7 +111,7 @@ class Load {
     this.#socket.on('data', (data) => this.#read(data));
     this.#socket.on('error', () => {});
     const create = '{"operation":"modify","section":"status","options":{"canCreate":true}}\n';
-    this.#socket.write(frame(1, 0, JSON.stringify({ protocol: 1, program: 'bench', user: 'root' })));
+    this.#socket.write(frame(1, 0, JSON.stringify({ program: 'bench', user: 'root' })));
     this.#socket.write(frame(3, 0, create + nodeState(node)));
   }
 

@@ -25,7 +25,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'cib/options/secret-text.ts',
     'lib/agents/secret-values.ts',
     'daemon/cib/secrets/import.ts',
-    'lib/setup/rolling/secrets.ts',
+    'lib/setup/migration/secrets.ts',
   ],
   [
     'has the element of an unpacked resource, whose template is expanded',

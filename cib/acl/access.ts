@@ -13,8 +13,6 @@ import { Marks } from './marks.js';
 
 interface AccessOptions {
   readonly trace?: Trace;
-  /** Show the passwords that the user may only read, as 0.8.0 does. */
-  readonly ignoresMasks?: boolean;
 }
 
 /**
@@ -41,13 +39,13 @@ export function permittedAccess(
   cib: Cib,
   user: string,
   groups: readonly string[],
-  { trace, ignoresMasks }: AccessOptions = {},
+  { trace }: AccessOptions = {},
 ): Access {
   const acl = unpackAcl(cib.root, user, groups);
   const marks = new Marks(cib, acl);
   let view: View | undefined;
   const getView = (): View => {
-    view ??= new View(cib.root, marks, ignoresMasks);
+    view ??= new View(cib.root, marks);
     return view;
   };
   return {

@@ -10,10 +10,9 @@ export class View {
   /** Undefined if nothing is readable. */
   readonly root: Element | undefined;
 
-  constructor(root: Element, marks: Marks, ignoresMasks = false) {
+  constructor(root: Element, marks: Marks) {
     this.root = this.copy(root, marks, false);
-    if (this.root && !ignoresMasks)
-      maskPasswords(this.root, (copy) => marks.may(this.originals.get(copy) as Element, 'write'));
+    if (this.root) maskPasswords(this.root, (copy) => marks.may(this.originals.get(copy) as Element, 'write'));
   }
 
   /**

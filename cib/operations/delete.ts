@@ -13,12 +13,12 @@ export const deletion: UpdateOperation = {
 };
 
 /** As in Pacemaker, the values may differ in case, but an exact match comes first. */
-function deleteLike({ cib, editor, request, access, isProtocol4 }: UpdateContext): void {
+function deleteLike({ cib, editor, request, access }: UpdateContext): void {
   const input = inputOf(request);
   const top = cib.section(request.section);
   if (!top) return;
   for (const search of input.name === request.section ? input.elements() : [input]) {
-    const exact = isProtocol4 ? undefined : findLike(cib, top, search, Object.is, access?.canRead);
+    const exact = findLike(cib, top, search, Object.is, access?.canRead);
     const found = exact ?? findLike(cib, top, search, equalIgnoringCase, access?.canRead);
     if (found) editor.remove(found);
   }

@@ -13,8 +13,6 @@ import type { Origin, Request } from './request.js';
 export interface PerformEnv {
   /** Milliseconds since 1970-01-01 UTC, for `cib-last-written`. */
   readonly now: number;
-  /** A replica runs 0.8.0, and must get the same result: it stores masks, and takes the first id in any case. */
-  readonly isProtocol4?: boolean;
   /** Reject a CIB whose feature set is newer than ours. Files are not checked. */
   readonly checkFeatureSet?: boolean;
   /**

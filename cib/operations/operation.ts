@@ -22,7 +22,6 @@ export const selectFor = ({ cib, access }: OperationContext, xpath: string): Mat
 
 export interface UpdateContext extends OperationContext {
   readonly editor: Editor;
-  readonly isProtocol4?: boolean | undefined;
 }
 
 /** A read-only operation. Its result may share nodes with the CIB. */

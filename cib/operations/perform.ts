@@ -91,7 +91,7 @@ function change(
   };
   const check = () => {
     cib.budget = undefined;
-    if (editor.dirty && !env.isProtocol4 && (editor.changesConfiguration || access)) keepMaskedValues(editor);
+    if (editor.dirty && (editor.changesConfiguration || access)) keepMaskedValues(editor);
     access?.check(editor);
     if (!editor.dirty) return undefined;
     // Even edits that cancel out would increment the version, and could start a trial.
@@ -121,13 +121,7 @@ function edit(editor: Editor, request: Request, env: PerformEnv, access?: Access
   const { cib } = editor;
   if (request.operation === 'transaction') return editAll(editor, request.requests ?? [], env, access);
   if (request.operation === 'upgrade') return editByUpgrade(editor, request, env);
-  (OPERATIONS[request.operation] as UpdateOperation).run({
-    cib,
-    editor,
-    request,
-    access,
-    isProtocol4: env.isProtocol4,
-  });
+  (OPERATIONS[request.operation] as UpdateOperation).run({ cib, editor, request, access });
   return undefined;
 }
 

@@ -19,7 +19,7 @@ export interface Request {
   readonly schema?: string | undefined;
   /** Roll the change back unless it is confirmed within this many milliseconds. Only the daemon supports this. */
   readonly confirmWithin?: number | undefined;
-  /** For a change that begins or ends a trial, `confirm` and `rollback`. Ignored before protocol 4. */
+  /** For a change that begins or ends a trial, `confirm` and `rollback`. */
   readonly trial?: TrialRequest | undefined;
   /** The daemon adds this to the origin. */
   readonly note?: Note | undefined;

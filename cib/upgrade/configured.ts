@@ -32,7 +32,7 @@ export async function upgradeConfigured(
   const result =
     !forOurDaemons && dcVersionOf(root)?.startsWith('2.')
       ? await (await import('./pacemaker-2.js')).upgradeAsRunning(root)
-      : await upgrade(root, { ...options, corrected: true });
+      : await upgrade(root, options);
   const log = [...result.log];
   if (current) log.push(VALIDATION_DISABLED);
   for (const step of log) onStep?.(step);

@@ -11,11 +11,10 @@ export async function upgradeAsRunning(root: Element): Promise<Upgrade> {
   const classes = new Map(resourcesIn(root).flatMap((each) => (isRetired(each) ? [[each.id, each.get('class')]] : [])));
   const source = classes.size > 0 ? root.clone() : root;
   for (const resource of resourcesIn(source)) if (classes.has(resource.id)) resource.set('class', 'lsb');
-  let result = await upgrade(source, { corrected: true });
+  let result = await upgrade(source);
   // Pacemaker has validated the whole CIB, but the part that an ACL user sees may refer to hidden objects.
   if (result.failure && root.get('validate-with')?.startsWith('pacemaker-3.')) {
     result = await upgrade(source, {
-      corrected: true,
       validate: (tree, schema) => tree !== source || schema.startsWith('pacemaker-3.'),
     });
   }

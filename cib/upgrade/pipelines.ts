@@ -11,26 +11,25 @@ import { removeUnsupported } from './from-3.10/removals.js';
 import type { Transform } from './transform.js';
 
 /** The last schema of each series, and the steps that take a CIB from it to the next series. */
-const PIPELINES: Partial<Record<SchemaName, (corrected: boolean) => readonly Transform[]>> = {
+const PIPELINES: Partial<Record<SchemaName, () => readonly Transform[]>> = {
   'pacemaker-1.3': () => [{ name: 'upgrade-1.3-0.xsl', apply: upgradeAcls }],
   'pacemaker-2.10': () => [
     { name: 'upgrade-2.10-0.xsl', apply: expandReferences },
     { name: 'upgrade-2.10-1.xsl', apply: retireOptions },
     { name: 'upgrade-2.10-2.xsl', apply: collapseReferences },
   ],
-  'pacemaker-3.10': (corrected) => {
+  'pacemaker-3.10': () => {
     const provenance = new Provenance();
     return [
-      { name: 'upgrade-3.10-0.xsl', apply: (root) => resolveReferences(root, provenance, corrected) },
+      { name: 'upgrade-3.10-0.xsl', apply: (root) => resolveReferences(root, provenance) },
       { name: 'upgrade-3.10-1.xsl', apply: (root, report) => normalizeOptions(root, provenance, report) },
       { name: 'upgrade-3.10-2.xsl', apply: (root) => convertElements(root, provenance) },
-      { name: 'upgrade-3.10-3.xsl', apply: (root, report) => convertLifetimes(root, provenance, report, corrected) },
-      { name: 'upgrade-3.10-4.xsl', apply: (root, report) => removeUnsupported(root, provenance, report, corrected) },
-      { name: 'upgrade-3.10-99.xsl', apply: (root, report) => restoreReferences(root, provenance, report, corrected) },
+      { name: 'upgrade-3.10-3.xsl', apply: (root, report) => convertLifetimes(root, provenance, report) },
+      { name: 'upgrade-3.10-4.xsl', apply: (root, report) => removeUnsupported(root, provenance, report) },
+      { name: 'upgrade-3.10-99.xsl', apply: (root, report) => restoreReferences(root, provenance, report) },
     ];
   },
 };
 
 /** Built for each upgrade, because the steps share state. */
-export const pipelineFrom = (schema: SchemaName, corrected = false): readonly Transform[] =>
-  PIPELINES[schema]?.(corrected) ?? [];
+export const pipelineFrom = (schema: SchemaName): readonly Transform[] => PIPELINES[schema]?.() ?? [];

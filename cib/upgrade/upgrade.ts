@@ -15,11 +15,6 @@ export interface UpgradeOptions {
   readonly to?: string;
   /** Defaults to the built-in validator, which is loaded lazily. */
   readonly validate?: Validate;
-  /**
-   * Correct the faults of Pacemaker's conversion from 3.10: invalid ids, dangling references and lost scores. Every
-   * node performs a stored upgrade itself, and 0.8.0 does not correct it.
-   */
-  readonly corrected?: boolean;
 }
 
 export interface Upgrade {
@@ -47,9 +42,7 @@ export async function upgrade(root: Element, options: UpgradeOptions = {}): Prom
   const log: UpgradeStep[] = from === 'none' ? [NO_VALIDATION] : [];
   const last = targetSchema(options.to);
   if (SCHEMAS.indexOf(from) >= SCHEMAS.indexOf(last)) return { root, from, to: from, log };
-  return new UpgradeRun(root, from, options.validate ?? validateBySchema(), log, options.corrected ?? false).upgradeTo(
-    last,
-  );
+  return new UpgradeRun(root, from, options.validate ?? validateBySchema(), log).upgradeTo(last);
 }
 
 /** Validation results can be cached, because transforms create new trees. */
@@ -90,7 +83,6 @@ class UpgradeRun {
     private readonly from: SchemaName,
     private readonly validate: Validate,
     private readonly log: UpgradeStep[],
-    private readonly corrected: boolean,
   ) {
     this.root = given;
   }
@@ -121,7 +113,7 @@ class UpgradeRun {
     if (isValid(await this.validate(this.root, next))) return;
     const { pipelineFrom } = await import('./pipelines.js');
     const step = `from ${schema} to ${next}`;
-    const transformed = this.#transform(pipelineFrom(schema, this.corrected), step);
+    const transformed = this.#transform(pipelineFrom(schema), step);
     if (!transformed) return;
     if (await this.#isValid(next, transformed)) {
       this.#progress('info', 'apply_upgrade', `Schema upgrade ${step} succeeded`);

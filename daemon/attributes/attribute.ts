@@ -8,7 +8,6 @@ import {
 } from '../../lib/clients/attributes/attributes.js';
 import { failurePattern } from '../../lib/clients/attributes/failures.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
-import { isPortablePattern } from '../../lib/os/previous-release.js';
 import { flag, listOf, maybe, number, object, text, tuple, type ValueOf } from '../../lib/shape/shape.js';
 
 /** One node's value of an attribute; undefined once it has been unset. */
@@ -56,10 +55,6 @@ export function namesOf(table: AttributeTable, { name, pattern }: SentUpdate): s
 
 const byName = (names: readonly string[], update: SentUpdate): SentUpdate[] =>
   names.map((name) => ({ ...update, name, pattern: false }));
-
-/** The updates to multicast for a client's update. The sender expands a pattern that the receivers would misread. */
-export const replicableUpdates = (table: AttributeTable, update: SentUpdate): SentUpdate[] =>
-  update.pattern && !isPortablePattern(update.name) ? byName(namesOf(table, update), update) : [update];
 
 /** Attributes without a value on any node. They are kept so that a new writer deletes them from the CIB. */
 export const unsetNames = (table: AttributeTable): string[] =>

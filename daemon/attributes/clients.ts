@@ -1,5 +1,4 @@
 import { type GroupMember, type MemberKey, memberKey } from '../../lib/clients/membership/membership.js';
-import { replicableUpdates } from './attribute.js';
 import { Confirmations, type WaitingClient } from './confirmations.js';
 import type { ClientRequest } from './effects.js';
 import type { ManagerHost } from './host.js';
@@ -21,9 +20,7 @@ export class ClientRequests {
 
   submit({ ticket, client, isPrivileged, request }: ClientRequest): void {
     const given = request.kind === 'update' ? request.updates : [];
-    const updates = given.flatMap((update) =>
-      replicableUpdates(this.host.table, { ...update, node: this.host.hostOf(update.node) }),
-    );
+    const updates = given.map((update) => ({ ...update, node: this.host.hostOf(update.node) }));
     const quotaError = this.quota.check(this.host.table, updates, isPrivileged);
     const error = quotaError === undefined ? refusal(request, this.host.table) : refusedUpdate(quotaError);
     if (error) {

@@ -13,7 +13,6 @@ import {
 } from '../../lib/clients/membership/membership.js';
 import { type Agreement, MessageGroup } from '../../lib/clients/membership/messages.js';
 import type { Log } from '../../lib/os/logging/log.js';
-import { CAPABILITY_MARKS, isBeforeSecrets, isMislabelled } from '../../lib/os/previous-release.js';
 import {
   type DocumentState,
   type Entry,
@@ -128,10 +127,6 @@ class ClusterOrdering implements Ordering {
     return { present: this.namesOf(active.map(memberKey)), absent: absent.map(({ name }) => name) };
   }
 
-  get isBeforeSecrets(): boolean {
-    return isBeforeSecrets(this.group.version);
-  }
-
   private namesOf(members: readonly MemberKey[]): string[] {
     const nameOf = (node: number) => this.membership.view.members.find(({ id }) => id === node)?.name ?? `${node}`;
     return members.map((member) => nameOf(Number.parseInt(member, 10)));
@@ -186,22 +181,19 @@ class ClusterOrdering implements Ordering {
   }
 
   private join(): void {
-    const { membership } = this;
-    const announcing = membership.join(CAPABILITY_MARKS.cibGroup, { changed() {}, received() {} });
     // The group may deliver events before the join's promise resolves.
-    const joining: Promise<void> = this.group.join(membership, this.log, {
+    const joining: Promise<void> = this.group.join(this.membership, this.log, {
       changed: (members, joined) => {
         this.members = members;
         void joining.then(() => this.step({ kind: 'changed', members, joined }));
       },
-      received: (message, from, version) => {
-        const label = { isMislabelled: isMislabelled(version), isBeforeSecrets: isBeforeSecrets(version) };
-        void joining.then(() => this.step({ kind: 'received', message, from, ...label }));
+      received: (message, from) => {
+        void joining.then(() => this.step({ kind: 'received', message, from }));
       },
       agreed: this.agreed,
       echoed: () => this.delivery.echoed(),
     });
-    Promise.all([announcing, joining]).catch((error: Error) => {
+    joining.catch((error: Error) => {
       this.log('error', `Could not join the CIB process group: ${error.message}`);
       this.onJoinFailed();
     });
@@ -262,9 +254,7 @@ class ClusterOrdering implements Ordering {
   private entryOf({ kind: _, update, from, ...conditions }: PerformEffect): Entry {
     const isOwn = from.node === this.self.node && from.pid === this.self.pid;
     const job = (isOwn && this.removeLocalJob(update)) || readUpdate(update, this.log);
-    // The digest does not cover a trial's owner, which the previous release ignores in such a change.
-    const request = conditions.isMislabelled ? { ...job.request, trial: undefined } : job.request;
-    return { kind: 'request', job: { ...job, request }, ...conditions };
+    return { kind: 'request', job, ...conditions };
   }
 
   private removeLocalJob({ number }: Update): Job | undefined {
@@ -280,8 +270,8 @@ const presenceOf = ({ quorate, members }: MembershipView): Presence => ({
 });
 
 /** Parse a change from another node. An invalid one becomes a no-op on every node. */
-function readUpdate({ now, rollback, origin, request: text }: Update, log: Log): Job {
-  const job = { client: NO_CLIENT, id: 0, now, ...(rollback && { isPeerRollback: true }) };
+function readUpdate({ now, origin, request: text }: Update, log: Log): Job {
+  const job = { client: NO_CLIENT, id: 0, now };
   try {
     const { origin: _, ...request } = new RequestReader(parseXml, origin ?? { user: 'root', client: '' }).read(text);
     return { ...job, request: origin ? { ...request, origin } : request };

@@ -81,20 +81,15 @@ function* changesOf(editor: Editor): Iterable<EditedElement> {
   for (const element of reordered) yield { element };
 }
 
-export function daemonEnvironment(validation: Validation, now: number, isProtocol4 = false): PerformEnv {
+export function daemonEnvironment(validation: Validation, now: number): PerformEnv {
   return {
     now,
-    isProtocol4,
     checkFeatureSet: true,
     checkStorable,
     validate: (_, editor) => validation.check(editor),
-    access: (cib, origin) =>
-      needsAcl(origin.user) ? accessOf(cib, origin, now, { ignoresMasks: isProtocol4 }) : undefined,
+    access: (cib, origin) => (needsAcl(origin.user) ? accessOf(cib, origin, now) : undefined),
     upgrade: async (root, schema) => {
-      const { root: upgraded, failure } = await upgrade(root, {
-        corrected: !isProtocol4,
-        ...(schema !== undefined && { to: schema }),
-      });
+      const { root: upgraded, failure } = await upgrade(root, schema === undefined ? {} : { to: schema });
       return { root: upgraded, error: failure };
     },
   };

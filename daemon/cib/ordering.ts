@@ -15,8 +15,6 @@ export interface Job {
   readonly request: Request;
   /** When it was accepted, in Unix milliseconds. It is replicated, so that all nodes get the same result. */
   readonly now: number;
-  /** A rollback that a peer has calculated itself: see `isMislabelled` in lib/os/previous-release.ts. */
-  readonly isPeerRollback?: boolean;
   /** The request replaces the local CIB with the cluster's. Clients cannot set this. */
   readonly isTakeover?: boolean;
 }
@@ -38,10 +36,6 @@ export type Entry =
       readonly isProvisional?: boolean;
       /** A merge with another partition may undo the change. */
       readonly isDoubtful?: boolean;
-      /** See `isMislabelled` in lib/os/previous-release.ts. */
-      readonly isMislabelled?: boolean;
-      /** See `isBeforeSecrets` there. */
-      readonly isBeforeSecrets?: boolean;
     }
   /** Begin a term. Its changes are numbered from `sequence`. */
   | { readonly kind: 'begin'; readonly sequence: number; readonly term: number }
@@ -144,8 +138,6 @@ export interface Ordering {
   readonly peers: Peers | undefined;
   /** Undefined if the daemon is not synchronised, or has not read the node list. */
   readonly replicas: Replicas | undefined;
-  /** A member runs 0.8.0. */
-  readonly isBeforeSecrets: boolean;
 }
 
 /** Creates an ordering that continues from this sequence number and term. */

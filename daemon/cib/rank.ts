@@ -37,8 +37,8 @@ export function rankAfter({ configurationTerm, lineage }: Rank, step: Step): Ran
   };
 }
 
-/** Only in a cluster, and only if all replicas do: the digest does not cover the marks. */
-const setsMarks = ({ entry, term }: Step): boolean => term > 0 && !entry.isMislabelled;
+/** Only in a cluster. */
+const setsMarks = ({ term }: Step): boolean => term > 0;
 
 function recordChange(changes: Lineage['lastChanges'], step: Step): Lineage['lastChanges'] {
   const { job, sequence = 0 } = step.entry;

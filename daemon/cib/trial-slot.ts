@@ -60,8 +60,6 @@ export class TrialSlot {
     if (refusal) fail(job, refusal, effects);
     else if (operation === 'confirm') this.confirm(entry, effects);
     else if (operation === 'rollback') this.recordStep(entry, effects);
-    // A confirmation was ordered before this rollback.
-    else if (job.isPeerRollback && !this.isOverdue(job.now)) fail(job, new CibError('ENXIO', NO_TRIAL), effects);
     else if (confirmWithin !== undefined && this.pending && !continues(this.pending, job.request))
       this.rejectSecond(job, this.pending, effects);
     else return false;
@@ -84,11 +82,9 @@ export class TrialSlot {
   }
 
   /** Ends the trial if a performed change was its rollback. */
-  conclude(job: Job, result: Performed, effects: Effect[]): void {
+  conclude({ request }: Job, result: Performed, effects: Effect[]): void {
     const { pending } = this;
-    const { request, isPeerRollback } = job;
-    const isWritten =
-      result.kind === 'ok' && (isPeerRollback || (result.change !== undefined && isFinalWrite(request)));
+    const isWritten = result.kind === 'ok' && result.change !== undefined && isFinalWrite(request);
     if (!pending || !isWritten) return;
     log(effects, 'notice', `Rolled back the ${subjectOf(pending)}${overlapNotes(pending, request.origin)}`);
     this.clear(effects);
@@ -101,10 +97,6 @@ export class TrialSlot {
   private store(pending: PendingConfirmation | undefined, effects: Effect[]): void {
     this.pending = pending;
     effects.push({ kind: 'pending', pending });
-  }
-
-  private isOverdue(now: number): boolean {
-    return this.pending !== undefined && now >= this.pending.deadline;
   }
 
   /** A privileged user's request for a trial has an unprivileged user's trial rolled back at the next tick. */

@@ -1,7 +1,7 @@
 import { deflateSync, inflateSync } from 'node:zlib';
 import type { Origin } from '../../cib/operations/request.js';
 import type { GroupProtocol } from '../../lib/clients/membership/messages.js';
-import { flag, listOf, maybe, number, object, objectFor, text, type ValueOf, variants } from '../../lib/shape/shape.js';
+import { listOf, maybe, number, object, objectFor, text, type ValueOf, variants } from '../../lib/shape/shape.js';
 import { REPLICA_MESSAGES, type ReplicaMessage } from './replication/message.js';
 
 /** Longer messages are compressed, which replicates a large CIB ten times faster. */
@@ -44,8 +44,6 @@ const UPDATE = object({
   /** The sender's serial number. */
   number: number(),
   now: number(),
-  /** See `Job.isPeerRollback`. */
-  rollback: maybe(flag()),
   origin: maybe(ORIGIN),
   /** In the client protocol's format. */
   request: text(),

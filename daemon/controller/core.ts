@@ -6,7 +6,6 @@ import type { GroupMember, MembershipView } from '../../lib/clients/membership/m
 import { InvariantViolation, invariant } from '../../lib/os/invariant.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
-import { CAPABILITY_MARKS } from '../../lib/os/previous-release.js';
 import { HELD, PANIC } from '../../lib/os/processes/panic.js';
 import { ClientRequests } from './clients/requests.js';
 import { Dc } from './dc/dc.js';
@@ -403,7 +402,6 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.ledger.pendingFor(this.self.name).length > 0 ||
         this.dc?.heartbeat.isOverdue === true,
       fencingTargets: this.ledger.pendingTargets,
-      ...CAPABILITY_MARKS.candidate,
       ...(connected.length > 0 && { connections: connected }),
     };
   }

@@ -321,7 +321,6 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       boot: this.settings.boot,
       serial,
       switching,
-      decidesRaces: true,
       ...CAPABILITY_MARKS.fencerHistory,
     });
   }
@@ -459,8 +458,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const { race } = this.configuration;
     const { request, voters } = this.clients.get(id) ?? {};
     if (!race || !voters || action === 'on' || this.peers.isPresent(target)) return 0;
-    const targetServesAlone = request?.servesAlone === true;
-    return raceDelay(race, { ...voters, target, targetServesAlone, targetWaits: this.peers.decidesRaces(target) });
+    return raceDelay(race, { ...voters, target, targetServesAlone: request?.servesAlone === true });
   }
 
   private watchdogTimeoutOf(target: string): number | undefined {

@@ -2,7 +2,6 @@ import { DEVICE_RESULT, FENCING_ACTION, FENCING_ACTION_NAME } from '../../lib/cl
 import type { GroupProtocol } from '../../lib/clients/membership/messages.js';
 import { CAPABLE_DEVICE } from '../../lib/fencing/device.js';
 import {
-  flag,
   listOf,
   maybe,
   number,
@@ -78,8 +77,6 @@ const MESSAGE = variants({
     serial: number(),
     /** Ids of the operations for which the sender fences or unfences, or will once this is delivered. */
     switching: listOf(text()),
-    /** The sender delays its fencing in a race of two nodes. 0.8.0 does not. */
-    decidesRaces: maybe(flag()),
   },
   'forget-history': { target: maybe(text()) },
 });

@@ -26,8 +26,6 @@ export class Peers {
   private readonly newcomers = new Set<string>();
   /** By fencer, the operations for which it runs an agent. */
   private readonly switching = new Map<string, readonly string[]>();
-  /** Nodes, in lower case, whose last known fencer decides races. */
-  private readonly racers = new Set<string>();
 
   constructor(private readonly node: string) {}
 
@@ -54,12 +52,10 @@ export class Peers {
     this.missed.delete(peer);
   }
 
-  historyReceived(from: string, { boot, switching, decidesRaces }: Message & { kind: 'history' }): void {
+  historyReceived(from: string, { boot, switching }: Message & { kind: 'history' }): void {
     this.newcomers.delete(from);
     this.switching.set(from, switching);
     this.boots.set(from.toLowerCase(), boot);
-    if (decidesRaces) this.racers.add(from.toLowerCase());
-    else this.racers.delete(from.toLowerCase());
     this.awaited = this.awaited?.filter((peer) => peer !== from);
   }
 
@@ -99,10 +95,6 @@ export class Peers {
   /** Whether a responsive fencer runs an agent that may still fence or unfence the operation's target. */
   isSwitching(operation: string): boolean {
     return this.fencers.some((peer) => this.switching.get(peer)?.includes(operation));
-  }
-
-  decidesRaces(node: string): boolean {
-    return this.racers.has(node.toLowerCase());
   }
 
   bootOf(node: string): string | undefined {

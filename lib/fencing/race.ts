@@ -31,8 +31,6 @@ export interface RaceView {
   readonly hasTwoNode: boolean;
   readonly target: string;
   readonly targetServesAlone: boolean;
-  /** The target's fencer is known to apply this rule. Otherwise it may not wait at all. */
-  readonly targetWaits: boolean;
 }
 
 const DELAY_PARAMETERS = ['pcmk_delay_base', 'pcmk_delay_max', 'delay'];
@@ -72,7 +70,7 @@ export function raceDelay({ step, hasPriorities, ignoresQuorum, delayed }: RaceS
   if (pair.length !== 2 || position < 0 || !(view.hasTwoNode || ignoresQuorum)) return 0;
   if (delayed.some((device) => pair.some((node) => mayTarget(device, node)))) return 0;
   if (position === 0) return step;
-  return !view.targetWaits || (view.targetServesAlone && !hasPriorities) ? 2 * step : 0;
+  return view.targetServesAlone && !hasPriorities ? 2 * step : 0;
 }
 
 /** The delay that the fencer would add if it lost a node. Pacemaker's fencer adds none. */
@@ -85,6 +83,5 @@ export function predictedRaceDelay(cluster: Cluster, votes: QuorumVotes | undefi
     hasTwoNode: votes?.twoNode === true && votes.tieBreaker === undefined,
     target: target.name,
     targetServesAlone: servesAlone(target),
-    targetWaits: true,
   });
 }

@@ -5,7 +5,6 @@ import {
   missingTargetText,
   type TargetTraits,
 } from '../../cib/cluster/fence-targets.js';
-import { CibError } from '../../cib/result/error.js';
 import { configuredPrimitives, type ResourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { AgentCatalog } from '../agents/catalog.js';
@@ -35,9 +34,3 @@ export async function untargetedDevices(
 /** One line for each such device, with its fix. */
 export const untargetedLines = async (cib: Element, agents?: Pick<AgentCatalog, 'metadata'>): Promise<string[]> =>
   (await untargetedDevices(cib, agents)).map(({ id }) => `${missingTargetText(id)}. Run: ${missingTargetFix(id)}`);
-
-/** @throws CibError `EBUSY` if a device would stop fencing with our daemons */
-export async function requireFenceTargets(cib: Element, agents: Pick<AgentCatalog, 'metadata'>): Promise<void> {
-  const lines = await untargetedLines(cib, agents);
-  if (lines.length > 0) throw new CibError('EBUSY', 'A fence device has no target; nothing was changed', {}, lines);
-}

@@ -9,7 +9,6 @@ import { configurationFile } from '../hosts/corosync/file.js';
 import { onEach } from '../hosts/fanout.js';
 import type { Host } from '../hosts/runner.js';
 import { tryParseJson } from '../os/json.js';
-import { CAPABILITY_MARKS } from '../os/previous-release.js';
 import { reasonOn } from '../os/processes/host-error.js';
 import { servicesBy } from '../os/processes/services.js';
 import { installPrefix } from '../os/processes/subdaemon.js';
@@ -132,7 +131,6 @@ export async function basicFacts(context: SetupContext, host: Host, node: string
   if (overwritten) checks.push({ node, check: 'commands', state: 'warning', text: overwritten });
   return {
     checks,
-    ...CAPABILITY_MARKS.basicFacts,
     digest: digestOf(await runner.read(host, configurationFile(context.env))),
   };
 }

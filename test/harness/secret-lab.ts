@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Test } from 'tap';
 import { readText } from '../../lib/os/fs/text.js';
 import { put } from '../integration/docs/help/site.js';
+import { eventually } from './eventually.js';
 import { startLab } from './lab-shell.js';
 
 const agent = (log: string): string => `#!/bin/sh
@@ -62,4 +63,19 @@ export async function startSecretLab(t: Test, nodes: number) {
       return found;
     },
   };
+}
+
+/** Stops and starts the daemons of a lab's nodes, while Corosync and the resources keep running. */
+export function daemonsOf(t: Test, { sh, must }: Awaited<ReturnType<typeof startSecretLab>>, nodes: readonly string[]) {
+  const stop = (node: string): Promise<string> =>
+    must('pacemakerd --shutdown; while crmadmin -P -t 1s >/dev/null 2>&1; do sleep 0.1; done', node);
+  /** @param prelude shell commands, which can select another build */
+  const start = async (node: string, prelude = ''): Promise<void> => {
+    await must(`${prelude} setsid pacemakerd >/dev/null 2>&1 </dev/null &`, node);
+    const script = `crm_mon -1 | grep -q ' Online:.*${node}'; crm_resource --wait`;
+    await eventually(script, async () => (await sh(script, node)).status === 0);
+  };
+  // The lab does not know the daemons that `start` has started.
+  t.teardown(() => Promise.all(nodes.map((node) => sh('pacemakerd --shutdown', node))));
+  return { stop, start, restart: (node: string, prelude = '') => stop(node).then(() => start(node, prelude)) };
 }

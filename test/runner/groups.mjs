@@ -24,7 +24,7 @@ const HOST_COMMANDS = [
 export const GROUPS = {
   /** Runs for every change. */
   core: {
-    tests: below('system', 'first-cluster previous-release.test secrets-upgrade shadow-copies'),
+    tests: below('system', 'first-cluster previous-release secrets-upgrade shadow-copies'),
     paths: [],
   },
   /** Corosync, systemd, SBD, quorum devices and real agents. */
@@ -62,7 +62,7 @@ export const GROUPS = {
   platforms: {
     tests: [
       ...below('companions', 'migration sbd-migration systemd'),
-      ...below('system', 'debian-13/ pacemaker.test previous-release-lab upgrade'),
+      ...below('system', 'debian-13/ pacemaker.test upgrade'),
       'system/platforms/glibc',
     ],
     paths: [

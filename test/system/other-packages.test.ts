@@ -62,7 +62,7 @@ const STAGES: Record<string, Stage> = {
     await run(
       'tar -xf /run/release.tar -C /run; sh /run/metronome-0*/install.sh; rm -r /run/release.tar /run/metronome-0*',
     );
-    await run('systemctl stop corosync; crm cluster init -y');
+    await run('systemctl stop corosync; crm cluster init -y --no-fencing');
     await run('crm -w configure primitive one ocf:heartbeat:Dummy; ./metronome-*/install.sh');
     const pid = (await run('pgrep -x pacemaker-attrd')).trim();
     await run(`kill -KILL ${pid}`);

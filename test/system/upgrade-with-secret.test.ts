@@ -48,7 +48,7 @@ const STAGES: Record<string, Stage> = {
     await everyAgentGets(hosts, 'first-value');
     await installPackage(hosts);
   },
-  'the upgrade imports it': (t, hosts) => upgrade(t, hosts, '', 'first-value'),
+  'the upgrade keeps it': (t, hosts) => upgrade(t, hosts, '', 'first-value'),
   async 'a new value reaches every node'(_, hosts) {
     await hosts.run('node2', 'cibsecret set app passwd second-value');
     await everyAgentGets(hosts, 'second-value');

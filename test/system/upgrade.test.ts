@@ -183,7 +183,7 @@ const STAGES: Record<string, Stage> = {
 
     const [, stop = 'false'] = /'(\S+ cluster stop --all)'/.exec(refusal.output) ?? [];
     await hosts.run('node1', stop);
-    for (const block of blocksOf(PAGE, 'Upgrade from 0.7.0 or earlier').slice(1)) await runBlock(hosts, block);
+    for (const block of blocksOf(PAGE, 'Upgrade from 0.8.0 or earlier').slice(1)) await runBlock(hosts, block);
     await waitForNodes(hosts);
     await hosts.until('node1', 'crm_resource --wait; crm_mon -1', /service.*Started.*Promoted: \[/s);
     t.notMatch(await status(hosts), /installed|stopped/);

@@ -117,20 +117,6 @@ t.test('the editor', { skip: !CHROMIUM && 'chromium is not installed' }, async (
     t.notMatch((await Promise.all(answers)).join(), 'hunter2');
   });
 
-  await t.test('a conflict on a host with 0.8.0 is shown', async (t) => {
-    const json = { kind: 'conflict', conflicts: ['primitive app: fake: mine is four'] };
-    await page.route('**/text_save*', (route) => route.fulfill({ json }), { times: 1 });
-    await open('app', 'two');
-    await overwrite('two', 'four');
-    await press('Save and review');
-    await page
-      .getByRole('alert')
-      .getByText(/mine is four/)
-      .waitFor();
-    await press('Revert');
-    t.pass();
-  });
-
   await t.test('the view follows a rename', async (t) => {
     await open('reports', 'reports');
     await content.getByText('reports', { exact: true }).first().dblclick();

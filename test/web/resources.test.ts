@@ -18,9 +18,3 @@ t.test("the form of a resource with a template has the template's agent and oper
     ['t.monitor.10s', 't.monitor.60s', 't.start'],
   );
 });
-
-t.test("the page of 0.8.0 may not replace an operation, because it would remove the template's", async (t) => {
-  const { operations } = await formOf(`<template id="t" class="ocf" provider="p" type="A"><operations>
-    <op id="often" name="monitor" interval="10s"/></operations></template><primitive id="r" template="t"/>`);
-  t.match(operations, [{ readOnly: /newer release/ }]);
-});

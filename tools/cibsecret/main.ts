@@ -15,7 +15,6 @@ import { systemFiles } from '../../lib/os/fs/files.js';
 import { isSecretSetName } from '../../lib/store/secret-sets.js';
 import { cleanUpFailures } from './cleanup.js';
 import { readSecret, SUBCOMMANDS, type SubCommand } from './commands.js';
-import { requireUpgradedRemoteNodes } from './remote-nodes.js';
 import { clusterStore, fileStore, type Store } from './store.js';
 
 interface Value {
@@ -49,7 +48,7 @@ Sub-commands:
   options: {
     'no-cib': flag("Don't read or write the resource's parameter, so the resource need not exist", { short: 'C' }),
     from: value('NODE', "With sync: take this node's value where the nodes differ, and do not wait for absent nodes"),
-    force: flag('Change a secret without quorum, without encryption by Corosync, or while a remote node runs 0.8.0'),
+    force: flag('Change a secret without quorum, or without encryption by Corosync'),
   },
   examples: [{ text: 'Move the password of a fence device out of the CIB', command: 'cibsecret stash fence_a passwd' }],
   async run(args, context): Promise<CommandResult<Value>> {
@@ -77,8 +76,6 @@ Sub-commands:
       const opened = await context.cib().catch(isLocal ? ignoreCode('ENOTCONN') : undefined);
       const cib = opened && args.has('force') ? forced(opened) : opened;
       const store = await openStore(cib, { isForced: args.has('force'), from: args.value('from') }, context, note);
-      if ((name === 'set' || name === 'stash') && cib?.backend === 'live' && !args.has('force'))
-        await requireUpgradedRemoteNodes(cib, context);
       const job = { client: isLocal ? undefined : cib, store, context, note };
       const secret = await subcommand.run(job, ...(words as [string, string, string?]));
       return { value: { ...(secret === undefined ? {} : { secret }), notes } };

@@ -2,7 +2,6 @@ import { PowerOff } from 'lucide-preact';
 import { useCallback, useContext, useEffect, useMemo, useState } from 'preact/hooks';
 import type { Applied, ChangeRequest } from '../change/request.js';
 import { type Headline, headlineOf } from '../view/headline.js';
-import { withCurrentStates } from '../view/older.js';
 import type { ServerView } from '../view/session.js';
 import type { State } from '../view/update.js';
 import type { ClusterView } from '../view/view.js';
@@ -43,8 +42,7 @@ interface Props {
 
 export function ClusterPage({ user, server, initial, onLogout, open }: Props) {
   const live = useLive(initial, () => onLogout('Your session has expired. Log in again.'));
-  const { warning } = live;
-  const view = useMemo(() => live.view && withCurrentStates(live.view), [live.view]);
+  const { view, warning } = live;
   const headline = useMemo(() => view && headlineOf(view), [view]);
   const route = useRoute();
   const [request, setRequest] = useState<ChangeRequest>();

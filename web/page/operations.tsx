@@ -33,7 +33,7 @@ function additionIn(form: FormData, object: string): ValueEdit {
 
 export function Operations({ resource, found: { operations, version } }: Props) {
   const propose = useContext(Changes);
-  const isReadOnly = !useMay()('operations', resource) || version === undefined;
+  const isReadOnly = !useMay()('operations', resource);
   const edit = (value: ValueEdit): void => propose({ kind: 'commands', lines: [], values: [value], version });
   const add = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -44,7 +44,7 @@ export function Operations({ resource, found: { operations, version } }: Props) 
   return (
     <section aria-label="Operations">
       <h3>Operations</h3>
-      {operations.map(({ id, name, options, scope = id, owner }) => (
+      {operations.map(({ name, options, scope, owner }) => (
         <details key={scope}>
           <summary>
             <b>{name}</b>{' '}

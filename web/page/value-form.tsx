@@ -8,8 +8,8 @@ import { changedParameters, ParameterFields } from './parameters.js';
 /** Some values of one object, as they were read. */
 export interface ShownValues extends Pick<ValueEdit, 'object' | 'scope'> {
   readonly values: Readonly<Record<string, string>>;
-  /** Without it, they cannot be edited. */
-  readonly version: string | undefined;
+  /** Names the configuration that has them. */
+  readonly version: string;
 }
 
 export interface ValueFormProps extends ShownValues {
@@ -36,7 +36,7 @@ export function ValueForm({ noun, fieldsFor, children, ...latest }: Props) {
   const [resets, setResets] = useState(0);
   const shown = edited ?? latest;
   const { values, version } = shown;
-  const isReadOnly = latest.isReadOnly || version === undefined;
+  const { isReadOnly } = latest;
   const reset = (): void => {
     setEdited(undefined);
     setResets((count) => count + 1);

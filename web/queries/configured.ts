@@ -15,8 +15,8 @@ type Values = Readonly<Record<string, string>>;
 
 /** The parts of a resource's configuration that the form can edit. */
 export interface Configured {
-  /** Names the configuration that has these values. A host with an older release gives none, and takes no values. */
-  readonly version?: string;
+  /** Names the configuration that has these values. */
+  readonly version: string;
   readonly agent?: string;
   readonly parameters: Values;
   readonly meta: Values;
@@ -31,8 +31,6 @@ export interface ConfiguredOperation {
   readonly scope: string;
   /** The template or resource that it is taken from. */
   readonly owner?: string | undefined;
-  /** Without it, the page of 0.8.0 removes an operation to edit it, even if it is a template's. */
-  readonly readOnly: string;
 }
 
 export interface ConfiguredProperties {
@@ -49,12 +47,10 @@ const masked = (pairs: Iterable<readonly [name: string, value: string]>): Values
 function operationOf(op: Element, all: readonly Element[], primitive: Element): ConfiguredOperation {
   const { id = '', name = '', ...options } = masked(op.attributes());
   const owner = op.parent?.parent;
-  const readOnly = 'This cluster runs a newer release, so use its own page.';
   return {
     id,
     name,
     options,
-    readOnly,
     scope: operationName(op, all),
     ...(owner !== primitive && { owner: owner?.id }),
   };

@@ -29,8 +29,6 @@ export interface Entry {
 }
 
 export interface Summary extends Entry {
-  /** Absent from 0.8.0, whose resources have other states. */
-  readonly format?: 2;
   readonly name: string;
   /** Absent during an election. */
   readonly dc?: string;

@@ -228,6 +228,3 @@ export const mayBeActive = (xml: Element): boolean =>
 
 /** The meta attribute of a stop that only follows a probe without the secret, while other nodes run the resource. */
 export const PRECAUTION = 'precautionary_stop';
-
-/** The meta attribute of a probe or stop on a node that has missed a change of the resource's secret. */
-export const OUTDATED = 'outdated_secret';

@@ -8,12 +8,7 @@ import { ID_PREFIX, type Provenance } from './provenance.js';
  * Lifetimes of location constraints become part of their rules. Lifetimes of colocation and order constraints are
  * dropped. If a dropped rule is referenced elsewhere, it is kept in a location constraint that matches no resource.
  */
-export function convertLifetimes(
-  root: Element,
-  provenance: Provenance,
-  report: ReportChange,
-  corrected: boolean,
-): Element {
+export function convertLifetimes(root: Element, provenance: Provenance, report: ReportChange): Element {
   let rules: Map<string, Element[]> | undefined;
   return rewrite(root, {
     copied: provenance.inherit,
@@ -27,9 +22,7 @@ export function convertLifetimes(
         return copy;
       },
       rsc_location: (location, rewriter) =>
-        location.child('lifetime')
-          ? limitedLocation(location, rewriter, provenance, corrected)
-          : rewriter.copy(location),
+        location.child('lifetime') ? limitedLocation(location, rewriter, provenance) : rewriter.copy(location),
       lifetime: (lifetime, rewriter) => {
         const constraint = lifetime.parent;
         if (constraint?.name !== 'rsc_colocation' && constraint?.name !== 'rsc_order') return rewriter.copy(lifetime);
@@ -82,7 +75,7 @@ function placeholderLocation(rules: readonly Node[], provenance: Provenance): El
 }
 
 /** Builds a rule that requires both the constraint's own rule or node, and any of the lifetime's rules. */
-function limitedLocation(old: Element, rewriter: Rewriter, provenance: Provenance, corrected: boolean): Element {
+function limitedLocation(old: Element, rewriter: Rewriter, provenance: Provenance): Element {
   const location = rewriter.shallow(old);
   location.unset('node');
   location.unset('score');
@@ -91,11 +84,9 @@ function limitedLocation(old: Element, rewriter: Rewriter, provenance: Provenanc
   const id = `${ID_PREFIX}${old.id ?? ''}`;
   const andRule = location.append(new Element('rule', { id: `${id}-lifetime-and-rule`, 'boolean-op': 'and' }));
   provenance.derive(andRule);
-  if (corrected) {
-    // The scheduler reads these from the outermost rule only.
-    for (const [name, value] of (old.child('rule') ?? old).attributes())
-      if (['score', 'score-attribute', 'role'].includes(name)) andRule.set(name, value);
-  }
+  // The scheduler reads these from the outermost rule only. Pacemaker's conversion loses them.
+  for (const [name, value] of (old.child('rule') ?? old).attributes())
+    if (['score', 'score-attribute', 'role'].includes(name)) andRule.set(name, value);
   const own = old.child('rule') ? rewriter.nodes(old.elements('rule')) : [provenance.deriveAll(nodeRule(old, id))];
   for (const rule of own) andRule.append(rule);
   for (const lifetime of old.elements('lifetime')) {

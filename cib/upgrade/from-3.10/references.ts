@@ -22,7 +22,7 @@ function attributeValues(root: Element, name: string): Set<string> {
 const MAX_DEPTH = 1000;
 
 /** Replaces every element that has an id-ref with a copy of its target. */
-export function resolveReferences(root: Element, provenance: Provenance, corrected: boolean): Element {
+export function resolveReferences(root: Element, provenance: Provenance): Element {
   // A status element with the same id must not be copied into the configuration.
   const byId = index(root.child('configuration') ?? root, attributeValues(root, 'id-ref'));
   const inProgress = new Set<Element>();
@@ -52,7 +52,7 @@ export function resolveReferences(root: Element, provenance: Provenance, correct
     const copy = new Element('nvpair');
     for (const original of originals) for (const [name, value] of original.attributes()) copy.set(name, value);
     const name = pair.get('name') ?? '';
-    const suffix = corrected ? name.replace(/[^\w.-]/g, (character) => `_${character.charCodeAt(0)}_`) : name;
+    const suffix = name.replace(/[^\w.-]/g, (character) => `_${character.charCodeAt(0)}_`);
     copy.set('id', `${ID_PREFIX}${originals[0]?.id ?? ''}-${suffix}`).set('name', name);
     for (const child of pair.children) for (const each of visit(child, false)) copy.append(each);
     return provenance.derive(copy);
@@ -65,12 +65,7 @@ export function resolveReferences(root: Element, provenance: Provenance, correct
  * The last step. A copy becomes a reference again if its original or an earlier copy remains. Permissions for removed
  * elements are changed to match nothing.
  */
-export function restoreReferences(
-  root: Element,
-  provenance: Provenance,
-  report: ReportChange,
-  corrected: boolean,
-): Element {
+export function restoreReferences(root: Element, provenance: Provenance, report: ReportChange): Element {
   warnOfXpaths(root, provenance, report);
   const byId = index(root, idsToCheck(root, provenance));
   const written = new Set<string | undefined>();
@@ -78,8 +73,7 @@ export function restoreReferences(
     if (!provenance.isDerived(element)) return true;
     const same = byId.get(id) as Element[];
     // The first copy in the document is lost if it is inside another copy that becomes a reference.
-    const isFirst = corrected ? !written.has(id) : same[0] === element;
-    return isFirst && same.every((other) => provenance.isDerived(other));
+    return !written.has(id) && same.every((other) => provenance.isDerived(other));
   };
   return rewrite(root, {
     other: (element, rewriter) => {

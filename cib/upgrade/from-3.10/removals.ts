@@ -5,13 +5,8 @@ import type { Provenance } from './provenance.js';
 import { Unsupported } from './unsupported.js';
 
 /** Drops unsupported resources, the groups and clones that become empty, and their constraints. */
-export function removeUnsupported(
-  root: Element,
-  provenance: Provenance,
-  report: ReportChange,
-  corrected: boolean,
-): Element {
-  const unsupported = new Unsupported(root, corrected);
+export function removeUnsupported(root: Element, provenance: Provenance, report: ReportChange): Element {
+  const unsupported = new Unsupported(root);
   const dropIf =
     (drop: (element: Element) => boolean, onDrop?: (element: Element) => void): Rule =>
     (element, rewriter) => {

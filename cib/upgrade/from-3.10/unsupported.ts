@@ -12,12 +12,12 @@ export class Unsupported {
   /** The ids of dropped resources. */
   readonly #ids = new Set<string>();
 
-  constructor(root: Element, corrected = false) {
+  constructor(root: Element) {
     const resources: Element[] = [];
     for (const element of root.walk()) {
       if (element.name === 'template' && element.id !== undefined) {
         this.#templates.set(element.id, [...(this.#templates.get(element.id) ?? []), element]);
-        if (corrected && isRetired(element)) this.#ids.add(element.id);
+        if (isRetired(element)) this.#ids.add(element.id);
       } else if (RESOURCE_KINDS.has(element.name)) {
         resources.push(element);
       }

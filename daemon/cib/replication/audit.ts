@@ -1,5 +1,3 @@
-import type { MemberKey } from '../../../lib/clients/membership/membership.js';
-
 /** Seconds between two comparisons of the replicas, while the CIB changes. */
 const AUDIT_INTERVAL_TICKS = 10;
 
@@ -14,8 +12,8 @@ export interface Digest {
  */
 export class Audit {
   private ticks = 0;
-  /** The latest audit, the first digest that was reported for it, and the members that have reported. */
-  private reference: (Digest & { readonly members: Set<MemberKey> }) | undefined;
+  /** The latest audit, and the first digest that was reported for it. */
+  private reference: Digest | undefined;
 
   /**
    * @param sequence the last change's sequence number
@@ -26,17 +24,9 @@ export class Audit {
   }
 
   /** The result depends only on the order of the reports, so all replicas detect a divergence at the same message. */
-  diverges(member: MemberKey, { sequence, digest }: Digest): boolean {
-    if (!this.reference || sequence > this.reference.sequence)
-      this.reference = { sequence, digest, members: new Set() };
-    if (sequence < this.reference.sequence) return false;
-    this.reference.members.add(member);
-    return digest !== this.reference.digest;
-  }
-
-  /** The members that have not answered the latest audit. */
-  missing(members: Iterable<MemberKey>): MemberKey[] {
-    return [...members].filter((member) => !this.reference?.members.has(member));
+  diverges({ sequence, digest }: Digest): boolean {
+    if (!this.reference || sequence > this.reference.sequence) this.reference = { sequence, digest };
+    return sequence === this.reference.sequence && digest !== this.reference.digest;
   }
 
   reset(): void {

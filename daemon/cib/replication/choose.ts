@@ -78,7 +78,7 @@ const compareHistories: Order = (a, b) =>
  * 4. An edit of a stopped node's file. It loses to a running cluster, and is then submitted as a change.
  * 5. Provisional changes, made without quorum.
  * 6. The CIB without a pending trial: the other has missed the confirmation, and would roll the change back.
- * 7. The CIB without a set of secrets: 0.8.0 may have changed the files since the other's set was made.
+ * 7. The CIB without a set of secrets: Pacemaker or a restore may have changed the files since the other's set was made.
  * 8. The status that more nodes have shared, then the one with more updates.
  * 9. The CIB that more members hold, which outvotes a replica that has diverged.
  */

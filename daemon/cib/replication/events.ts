@@ -8,10 +8,6 @@ import type { Conditions } from './term.js';
 export interface Change<Update> extends Conditions {
   readonly update: Update;
   readonly from: GroupMember;
-  /** See `isMislabelled` in lib/os/previous-release.ts. */
-  readonly isMislabelled: boolean;
-  /** See `isBeforeSecrets` there. */
-  readonly isBeforeSecrets: boolean;
 }
 
 /** The CIB that has won a round. */
@@ -34,13 +30,7 @@ export type ReplicationEvent<Update> =
   /** A local client requests a change. */
   | { readonly kind: 'submit'; readonly update: Update }
   | { readonly kind: 'changed'; readonly members: readonly GroupMember[]; readonly joined: readonly GroupMember[] }
-  | {
-      readonly kind: 'received';
-      readonly message: ReplicaMessage<Update>;
-      readonly from: GroupMember;
-      readonly isMislabelled?: boolean;
-      readonly isBeforeSecrets?: boolean;
-    }
+  | { readonly kind: 'received'; readonly message: ReplicaMessage<Update>; readonly from: GroupMember }
   /** The answer to `describe`. */
   | { readonly kind: 'described'; readonly state: Description }
   /** The answer to `capture`. */

@@ -77,8 +77,8 @@ const REPLICA_STATE = object({
   custodians: maybe(CUSTODIANS),
   /** It has run ever since the custodians' term. */
   isWitness: maybe(flag()),
-  /** The id of its set of secrets; empty if it has none, and absent from a member that runs 0.8.0. */
-  secretSet: maybe(text()),
+  /** The id of its set of secrets; empty if it has none. */
+  secretSet: text(),
 });
 export type ReplicaState = ValueOf<typeof REPLICA_STATE>;
 

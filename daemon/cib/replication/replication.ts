@@ -10,7 +10,6 @@ import { Merges } from './merges.js';
 import type { Presence, ReplicaDocument, ReplicaMessage } from './message.js';
 import { Round, type Winner } from './round.js';
 import { Term } from './term.js';
-import { UnverifiedChanges } from './unverified.js';
 
 type Delivery<Update> = Extract<ReplicationEvent<Update>, { kind: 'received' }>;
 
@@ -29,14 +28,11 @@ export class Replication<Update> {
   private readonly disks = new RequiredDisks();
   private readonly merges = new Merges();
   private readonly audit = new Audit();
-  private readonly unverified = new UnverifiedChanges();
   private readonly custody: Custody;
   /** What the last round's members knew. It applies once this replica holds their CIB. */
   private reports: CustodyReport[] = [];
   private storedCustodians: string | undefined;
   private isEstablished = false;
-  /** The sequence number up to which this node's journal is on disk. */
-  private stored = 0;
   /** Quorum and membership as the local cluster layer reports them. The leader broadcasts its view. */
   private presence: Presence = { quorate: false, nodes: [] };
   /** The last term that allowed changes while this replica was synchronised; 0 if none has since it started. */
@@ -185,8 +181,7 @@ export class Replication<Update> {
         this.send({ kind: 'document', sequence: event.sequence, document: event.document });
         return;
       case 'stored':
-        this.stored = event.sequence;
-        this.reportStored();
+        this.send({ kind: 'stored', sequence: event.sequence });
         return;
       case 'configured':
         this.disks.configuredNodes = event.nodes.length;
@@ -222,11 +217,10 @@ export class Replication<Update> {
     }
   }
 
-  private receiveInTerm(delivery: Delivery<Update>, winner: Winner): void {
-    const { message, from, isMislabelled = false, isBeforeSecrets = false } = delivery;
+  private receiveInTerm({ message, from }: Delivery<Update>, winner: Winner): void {
     switch (message.kind) {
       case 'update':
-        this.perform({ update: message.update, from, isMislabelled, isBeforeSecrets, ...this.term.conditions });
+        this.perform({ update: message.update, from, ...this.term.conditions });
         return;
       case 'presence':
         if (message.term === this.term.number) this.handleAnnouncement(message);
@@ -240,13 +234,12 @@ export class Replication<Update> {
         return;
       case 'installed':
         this.round.installed(memberKey(from), message.sequence);
-        this.auditUnverified();
         return;
       case 'audit':
         if (this.isSynchronised) this.describe(this.sequence);
         return;
       case 'digest':
-        if (message.sequence >= winner.sequence) this.compareDigest(memberKey(from), message, winner);
+        if (message.sequence >= winner.sequence) this.compareDigest(message);
         return;
       case 'stored':
         if (message.sequence < winner.sequence) return;
@@ -255,27 +248,10 @@ export class Replication<Update> {
     }
   }
 
-  private compareDigest(member: MemberKey, report: Digest, { holders }: Winner): void {
-    const { sequence } = report;
-    if (this.audit.diverges(member, report)) {
-      this.effects.push({ kind: 'diverged', sequence });
-      // This replica has given the change its proper meaning, so it should win a tie.
-      if (this.unverified.exist) this.round.companions++;
-      this.beginRound();
-    } else if (this.audit.missing(holders).length === 0 && this.unverified.verify(sequence)) {
-      this.reportStored();
-      this.commit();
-      this.auditUnverified();
-    }
-  }
-
-  /** Also needed when the holders change, since the audit under way may then never be complete. */
-  private auditUnverified(): void {
-    if (this.unverified.exist) this.send({ kind: 'audit' });
-  }
-
-  private reportStored(): void {
-    this.send({ kind: 'stored', sequence: this.unverified.limit(this.stored) });
+  private compareDigest(report: Digest): void {
+    if (!this.audit.diverges(report)) return;
+    this.effects.push({ kind: 'diverged', sequence: report.sequence });
+    this.beginRound();
   }
 
   private tick(): void {
@@ -307,8 +283,7 @@ export class Replication<Update> {
       case 'receiving':
         return this.round.awaitedSenders;
       case 'synchronised':
-        if (this.term.hasQuorum !== this.presence.quorate) return active.slice(0, 1);
-        return this.unverified.exist ? this.audit.missing(state.winner.holders) : [];
+        return this.term.hasQuorum === this.presence.quorate ? [] : active.slice(0, 1);
     }
   }
 
@@ -415,7 +390,6 @@ export class Replication<Update> {
     if (!this.isSynchronised) return;
     this.sequence = sequence;
     this.effects.push({ kind: 'begin', sequence, term: number });
-    this.auditUnverified();
   }
 
   /** Until a round has finished, only the term's number is kept. */
@@ -423,7 +397,6 @@ export class Replication<Update> {
     this.reportUncertain(this.round.begin());
     this.term = new Term(this.term.number, this.term.firstSequence);
     this.audit.reset();
-    this.unverified.clear();
   }
 
   private announceQuorum(): void {
@@ -451,7 +424,6 @@ export class Replication<Update> {
       return;
     }
     this.effects.push({ kind: 'perform', ...change, sequence: ++this.sequence });
-    if (change.isMislabelled && this.unverified.add(this.sequence)) this.send({ kind: 'audit' });
   }
 
   /**
@@ -467,7 +439,7 @@ export class Replication<Update> {
   private commit(): void {
     if (!this.isSynchronised || this.term.state.name === 'unannounced') return;
     const isContested = this.object();
-    const sequence = this.unverified.limit(this.disks.storedBy(this.members.active));
+    const sequence = this.disks.storedBy(this.members.active);
     if (sequence > this.answered) {
       this.answered = sequence;
       this.effects.push({ kind: 'committed', sequence });

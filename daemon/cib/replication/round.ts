@@ -92,9 +92,7 @@ export class Round<Update> {
   choose(members: readonly MemberKey[]): Choice | undefined {
     const { state } = this;
     if (state.name !== 'comparing' || !members.every((key) => state.reports.has(key))) return undefined;
-    // 0.8.0 can neither send nor receive a set of secrets.
-    const discarded = members.some((key) => state.reports.get(key)!.secretSet === undefined) ? { secretSet: '' } : {};
-    const reports = new Map(members.map((key) => [key, { ...state.reports.get(key)!, ...discarded }]));
+    const reports = new Map(members.map((key) => [key, state.reports.get(key)!]));
     const chosen = reports.get(chooseDocument(reports))!;
     const all = [...reports.values()];
     // Skip one number: a replica that installs the CIB uses it for the new term's journal entry.
@@ -104,7 +102,7 @@ export class Round<Update> {
       : { name: 'receiving', winner, backlog: [] };
     this.countCompanions();
     const lastTerm = Math.max(...all.map(({ term }) => term));
-    const withoutSecrets = chosen.secretSet ? undefined : roleWithoutSecrets(this.self, members, state.reports, chosen);
+    const withoutSecrets = chosen.secretSet ? undefined : roleWithoutSecrets(this.self, reports, chosen);
     return { winner, lastTerm, isConfirmed: isTrialOver(chosen, all), withoutSecrets, reports: all };
   }
 
@@ -155,21 +153,21 @@ export class Round<Update> {
 /** A member whose set belongs to another configuration gets the files of a member that has the winning one. */
 function roleWithoutSecrets(
   self: MemberKey,
-  members: readonly MemberKey[],
   reports: ReadonlyMap<MemberKey, ReplicaState>,
   { configurationTerm, version }: ReplicaState,
 ): WithoutSecrets | undefined {
-  const setOf = (key: MemberKey): string | undefined => reports.get(key)?.secretSet;
+  const members = [...reports.keys()];
+  const hasSet = (key: MemberKey): boolean => reports.get(key)!.secretSet !== '';
   const isCurrent = (key: MemberKey): boolean => {
     const own = reports.get(key)!;
     const isSameEpoch = own.version.adminEpoch === version.adminEpoch && own.version.epoch === version.epoch;
     return isSameEpoch && own.configurationTerm === configurationTerm;
   };
-  const giver = members.find((key) => setOf(key) !== undefined && isCurrent(key));
-  const takers = giver === undefined ? [] : members.filter((key) => setOf(key) && !isCurrent(key));
+  const giver = members.find(isCurrent);
+  const takers = members.filter((key) => hasSet(key) && !isCurrent(key));
   if (takers.includes(self)) return 'takes';
   if (giver === self && takers.length > 0) return 'gives';
-  return setOf(self) ? 'keeps' : undefined;
+  return hasSet(self) ? 'keeps' : undefined;
 }
 
 function rolesOf(reports: ReadonlyMap<MemberKey, ReplicaState>, chosen: ReplicaState): Omit<Winner, 'sequence'> {

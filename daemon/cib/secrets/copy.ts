@@ -11,7 +11,7 @@ type SecretName = Pick<StoredSecret, 'resource' | 'name'>;
 
 /** One operation runs at a time, and a failed one is repeated at the next call. */
 export class SecretCopy {
-  /** What the files hold, if that has been read in this term. */
+  /** What the files hold, once that has been read. */
   own: readonly StoredSecret[] | undefined;
   /** What the files still lack. It is also written after the CIB has lost its set. */
   private unwritten: readonly StoredSecret[] | undefined;

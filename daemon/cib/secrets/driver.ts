@@ -45,10 +45,8 @@ export class SecretsDriver {
     else this.execute(this.importer.submit(job, situation));
   }
 
-  /** 0.8.0's `cibsecret` may have changed the files in the last term. */
   beginTerm(): void {
     this.importer.reset();
-    if (this.copy) this.copy.own = undefined;
   }
 
   discard(files: WithoutSecrets): void {
@@ -88,11 +86,11 @@ export class SecretsDriver {
 
   private get situation(): Situation {
     const { document, ordering } = this.replica();
-    const { node, replicas, leads, hasQuorum, isBeforeSecrets } = ordering;
+    const { node, replicas, leads, hasQuorum } = ordering;
     const { host } = this;
     const own = { node, now: host.now(), own: this.copy?.own, isEncrypted: !host.isUnencrypted };
     const hasSet = document.secrets !== undefined;
-    return { ...own, cib: document.element, hasSet, replicas, leads, hasQuorum, isBeforeSecrets };
+    return { ...own, cib: document.element, hasSet, replicas, leads, hasQuorum };
   }
 
   private execute(effects: readonly ImporterEffect[]): void {

@@ -3,7 +3,6 @@ import { isPrivileged, type Origin, type SecretRequest, type StoredSecret } from
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { whyNotStorable } from '../../../lib/agents/secret-files.js';
-import { STILL_ON_FILES } from '../../../lib/clients/cib/secrets.js';
 import { type Job, NO_CLIENT, type Replicas } from '../ordering.js';
 import type { WithoutSecrets } from '../replication/events.js';
 import { mergeOffers } from './import.js';
@@ -17,7 +16,6 @@ export interface Situation {
   readonly replicas: Replicas | undefined;
   readonly leads: boolean;
   readonly hasQuorum: boolean;
-  readonly isBeforeSecrets: boolean;
   readonly isEncrypted: boolean;
   /** The secrets in this node's files; undefined until they have been read. */
   readonly own: readonly StoredSecret[] | undefined;
@@ -83,8 +81,7 @@ export class Importer {
     if (error) return [{ kind: 'refuse', job, error }];
     if (step === 'get' && this.awaitedFiles !== undefined)
       return [{ kind: 'refuse', job, error: new CibError('EAGAIN') }];
-    if (step === 'list' || step === 'get')
-      return [{ kind: isOrdered && !situation.isBeforeSecrets ? 'order' : 'answer', job }];
+    if (step === 'list' || step === 'get') return [{ kind: isOrdered ? 'order' : 'answer', job }];
     if (situation.hasSet) return [{ kind: 'order', job }];
     this.waiting.push({ job, ticks: 0 });
     return this.advance(situation);
@@ -107,8 +104,7 @@ export class Importer {
       return [{ kind: 'order', job: ownJob({ step: 'give', imports: own }, situation) }];
     }
     // The ordered request gets its result or its refusal.
-    if (situation.hasSet || situation.isBeforeSecrets)
-      return this.waiting.splice(0).map(({ job }) => ({ kind: 'order', job }));
+    if (situation.hasSet) return this.waiting.splice(0).map(({ job }) => ({ kind: 'order', job }));
     if (!replicas || !own || this.awaitedFiles !== undefined) return [];
     if (!this.hasOffered) return this.offer(own, situation);
     if (!replicas.present.every((node) => this.offers.has(node))) return [];
@@ -147,7 +143,7 @@ export class Importer {
 
 function ownJob(secret: SecretRequest, { node, now }: Situation): Job {
   const origin: Origin = { user: 'root', client: 'pacemaker-based', node, command: 'import the secrets' };
-  // 0.8.0 ignores the field, and these change nothing.
+  // The other steps only carry files, and change nothing.
   const operation = secret.step === 'sync' ? 'secret' : 'noop';
   return { client: NO_CLIENT, id: 0, now, request: { operation, secret, origin } };
 }
@@ -161,7 +157,7 @@ const hasHistory = (cib: Element, node: string, resource: string): boolean =>
     ?.child('lrm_resources')
     ?.child('lrm_resource', resource) !== undefined;
 
-function refusalOf(job: Job, { isBeforeSecrets, isEncrypted, hasSet, cib }: Situation): CibError | undefined {
+function refusalOf(job: Job, { isEncrypted, hasSet, cib }: Situation): CibError | undefined {
   const { step, resource = '', name = '', value = '', isForced, imports } = secretOf(job);
   if (step === 'list') return undefined;
   if (!isPrivileged(job.request.origin?.user))
@@ -171,7 +167,6 @@ function refusalOf(job: Job, { isBeforeSecrets, isEncrypted, hasSet, cib }: Situ
     return new CibError('EACCES', `Remote node ${remoteNode} has had no action of ${resource}`);
   if (step === 'get') return undefined;
   if (step === 'offer' || step === 'give' || imports || job.request.confirmWithin) return new CibError('EINVAL');
-  if (isBeforeSecrets) return new CibError('EBUSY', STILL_ON_FILES);
   if (!isEncrypted && !isForced && (step === 'set' || !hasSet)) return new CibError('EPERM', UNENCRYPTED);
   return step === 'set' ? whyNotStorable(resource, name, value) : undefined;
 }

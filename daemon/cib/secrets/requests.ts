@@ -5,7 +5,7 @@ import { parseRenames } from '../../../cib/merge/recorded.js';
 import type { Request, SecretRequest, StoredSecret } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
-import { type SecretsReply, STILL_ON_FILES } from '../../../lib/clients/cib/secrets.js';
+import type { SecretsReply } from '../../../lib/clients/cib/secrets.js';
 import type { SecretSet } from '../../../lib/store/secret-sets.js';
 import type { RequestEntry } from '../ordering.js';
 
@@ -43,7 +43,6 @@ export function changeOfSecrets(
   const secret = request.secret as SecretRequest;
   const { step, resource = '', name = '', value } = secret;
   const bump: Request = { ...request, operation: 'bump' };
-  if (entry.isBeforeSecrets) throw new CibError('EBUSY', STILL_ON_FILES);
   const before = set?.secrets ?? secret.imports?.map((each) => ({ ...each, time: now }));
   if (!before) throw new CibError('EAGAIN', 'The membership changed before the secrets were imported: try again');
   const stored = before.find((each) => isSameSecret(secret, each));

@@ -3,7 +3,6 @@ import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import { setStandby } from '../../../lib/clients/cib/start-state.js';
 import { earliest } from '../../../lib/os/machine.js';
-import { CAPABILITY_MARKS } from '../../../lib/os/previous-release.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
@@ -246,7 +245,6 @@ export class Integration {
       nodes,
       rewrite,
       fencings: this.host.ledger.recent,
-      ...CAPABILITY_MARKS.sync,
     });
   }
 }

@@ -26,7 +26,7 @@ export function fileEnvironment(now: number, steps: UpgradeStep[], log: Log | un
     },
     async upgrade(root, schema) {
       const { upgrade } = await import('../../../cib/upgrade/upgrade.js');
-      const result = await upgrade(root, { corrected: true, ...(schema !== undefined && { to: schema }) });
+      const result = await upgrade(root, schema === undefined ? {} : { to: schema });
       steps.push(...result.log);
       return { root: result.root, error: result.failure };
     },

@@ -5,7 +5,6 @@ import { encodeFrame, FRAME, type FrameKind, FrameReader } from '../../ipc/frame
 import { helloId } from '../../ipc/handshake.js';
 import { socketPaths } from '../../ipc/location.js';
 import { readError } from '../../ipc/message.js';
-import { CAPABILITY_MARKS } from '../../os/previous-release.js';
 import { nextSerial } from '../../os/serial.js';
 import type { Stream } from '../daemon-stream.js';
 import { connectToDaemon } from '../listener.js';
@@ -116,7 +115,6 @@ class Connection implements LiveClient {
   sendHello({ CIB_user, SUDO_USER }: ClientEnvironment, program: string, about: About): void {
     const command = redactCommand(about.command ?? [program, ...process.argv.slice(2)].join(' '));
     const hello = {
-      ...CAPABILITY_MARKS.cibHello,
       program,
       command,
       ...(CIB_user && { user: CIB_user }),

@@ -1,6 +1,5 @@
 /** The secrets that the CIB manager replicates. See docs/design/secrets.md. */
 import type { SecretRequest, StoredSecret } from '../../../cib/operations/request.js';
-import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from './client.js';
 
 /** The reply to `get` and `list`. */
@@ -11,24 +10,12 @@ export interface SecretsReply {
   readonly outdatedOn?: readonly string[];
 }
 
-/** The CIB manager of 0.8.0 does not know the operation. */
-const isUnknown = (error: unknown): boolean => error instanceof CibError && error.code === 'EPROTO';
-
-export const STILL_ON_FILES = 'Cannot change a secret while a node runs 0.8.0: finish the upgrade first';
-
 /** @throws CibError `EACCES` unless root or hacluster asks for values */
 export async function readSecrets(client: CibClient, secret: SecretRequest): Promise<SecretsReply> {
-  try {
-    return JSON.parse(await client.queryText({ operation: 'secret', secret })) as SecretsReply;
-  } catch (error) {
-    if (isUnknown(error)) return {};
-    throw error;
-  }
+  return JSON.parse(await client.queryText({ operation: 'secret', secret })) as SecretsReply;
 }
 
 /** @throws CibError, as for a change of the configuration */
 export async function changeSecrets(client: CibClient, secret: SecretRequest): Promise<void> {
-  await client.call({ operation: 'secret', secret }).catch((error: unknown) => {
-    throw isUnknown(error) ? new CibError('EBUSY', STILL_ON_FILES) : error;
-  });
+  await client.call({ operation: 'secret', secret });
 }

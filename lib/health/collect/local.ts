@@ -30,7 +30,6 @@ import { fencingDisks } from '../../hosts/steps/cib.js';
 import { logFile } from '../../os/fs/directories.js';
 import { isLab, isLabCopy } from '../../os/lab.js';
 import { EVENTS_FILE, readEvents } from '../../os/logging/events.js';
-import { CAPABILITY_MARKS } from '../../os/previous-release.js';
 import { findSbd, holdsWatchdog } from '../../os/processes/panic.js';
 import { isActive, servicesBy } from '../../os/processes/services.js';
 import { type DeviceRehearsal, fencingTargets, membersOf } from '../../protection/protection.js';
@@ -135,7 +134,7 @@ async function sbdFacts(context: SetupContext, runner: Runner, { cib }: Cluster)
   const { running, headers } = setup;
   const unreadable = running?.disks.find((disk) => !headers.some(({ path }) => path === disk));
   if (unreadable) throw new CibError('EIO', `Cannot get metadata from SBD device ${unreadable}`);
-  return { active: running !== undefined, setup, ...CAPABILITY_MARKS.sbdFacts };
+  return { active: running !== undefined, setup };
 }
 
 async function sbdMonitoring(context: SetupContext): Promise<SbdMonitoring> {

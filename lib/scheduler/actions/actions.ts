@@ -9,7 +9,7 @@ import { kindOf } from '../kinds/kind.js';
 import { checkActive } from './changes.js';
 import { clearFailures, clearFailuresOfRemoved } from './clear.js';
 import { scheduleProbes } from './probe.js';
-import { createPrecautions, markOutdated } from './secrets.js';
+import { createPrecautions } from './secrets.js';
 
 export function createActions(cluster: Cluster): void {
   checkParameters(cluster);
@@ -17,7 +17,6 @@ export function createActions(cluster: Cluster): void {
   if (cluster.options.stopRemovedResources) clearFailuresOfRemoved(cluster);
   for (const resource of cluster.resources) kindOf(resource).createActions(resource);
   createPrecautions(cluster);
-  markOutdated(cluster);
 }
 
 /** Runs the digest checks that were deferred until containers had been assigned. */

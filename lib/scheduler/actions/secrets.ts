@@ -1,14 +1,12 @@
-/** The actions on a node whose secret is missing or outdated. See docs/design/secrets.md. */
+/** The actions on a node whose secret is missing. See docs/design/secrets.md. */
 import { instancesLike } from '../../../cib/cluster/history/missing-secret.js';
-import { OUTDATED, PRECAUTION } from '../../../cib/cluster/history/operation.js';
+import { PRECAUTION } from '../../../cib/cluster/history/operation.js';
 import { parameters } from '../../../cib/cluster/meta.js';
 import { OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { isPrimitive, topResource, within } from '../../../cib/cluster/model/relations.js';
+import { isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { isProbe } from '../../../cib/cluster/operations/key.js';
-import { outdatedSecrets } from '../../../cib/cluster/secret-faults.js';
 import { SECRET } from '../../../cib/options/secrets.js';
 import { orderActions } from '../orderings/order.js';
 import { separateAction } from './create.js';
@@ -23,18 +21,6 @@ export function createPrecautions({ precautions }: Cluster): void {
     for (const instance of instancesLike(resource))
       for (const task of ['start', 'promote'])
         for (const action of findActions(instance, task)) orderActions(stop, action, OrderingFlag.ordered);
-  }
-}
-
-/** Tells the controller which failures an outdated secret may cause. */
-export function markOutdated(cluster: Cluster): void {
-  for (const { resource, node } of cluster.safeguards ? outdatedSecrets(cluster) : []) {
-    const users = new Set([...within(topResource(resource))].filter((each) => usesSecret(each, node)));
-    for (const action of cluster.actions) {
-      const isProbeOrStop = action.task === 'stop' || isProbe(action.task, action.intervalMs);
-      if (isProbeOrStop && action.node === node && users.has(action.resource as Resource))
-        action.setMeta(OUTDATED, 'true');
-    }
   }
 }
 

@@ -10,8 +10,8 @@ import { runOrThrow, type Setup } from '../../hosts/setup.js';
 import type { Fanout } from '../../hosts/steps/stack.js';
 import { enterStep, finishNodes, leaveSteps, type Maintenance } from '../rolling/maintenance.js';
 import { type DaemonRestart, REJOIN_TIMEOUT_MS, stillJoining } from '../rolling/restart.js';
-import { importSecretsStep } from '../rolling/secrets.js';
 import { cibOnDisk, isInProgress, MAINTENANCE } from './record.js';
+import { importSecretsStep } from './secrets.js';
 import { selectStack } from './service.js';
 import type { StackTools } from './stack.js';
 
@@ -37,7 +37,7 @@ export function migrationSteps(migration: Migration): Step[] {
     ...leaveSteps(migration),
     { name: 'pcsd', effect: 'none', run: () => finishNodes(setup, survivors(migration), nodes) },
     { name: 'services', effect: 'none', run: report },
-    ...(next.stack.name === 'metronome' ? [importSecretsStep(() => next)] : []),
+    ...(next.stack.name === 'metronome' ? [importSecretsStep(next)] : []),
   ];
 }
 

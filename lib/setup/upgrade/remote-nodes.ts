@@ -11,7 +11,7 @@ import type { NodeBuild } from './builds.js';
 const REMEDY = 'Upgrade and restart pacemaker_remote there, or rebuild the image of the bundle, and then try again';
 
 /** The online remote and guest nodes that speak none of these versions, and those that this host could not ask. */
-export async function askRemoteNodes(
+async function askRemoteNodes(
   { nodes }: Cluster,
   protocol: VersionRange,
   env: Environment,

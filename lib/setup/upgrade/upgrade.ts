@@ -1,13 +1,10 @@
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { agentCatalog } from '../../agents/catalog.js';
-import { requireFenceTargets } from '../../fencing/untargeted.js';
 import { reportStep, runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesInConfiguration } from '../../hosts/members.js';
 import type { Setup } from '../../hosts/setup.js';
-import { isBeforeSecrets } from '../../os/previous-release.js';
 import {
   checkMaintenanceSettable,
   liveOrStoredCib,
@@ -17,9 +14,8 @@ import {
   removeStaleRecord,
 } from '../migration/record.js';
 import { selectStack } from '../migration/service.js';
-import { StackTools } from '../migration/stack.js';
+import type { StackTools } from '../migration/stack.js';
 import { EMPTY_RECORD, finishNodes, healthyState, type Maintenance } from '../rolling/maintenance.js';
-import { importSecretsStep } from '../rolling/secrets.js';
 import { checkSbdWatchers } from '../sbd/watchers.js';
 import {
   isExecutable,
@@ -115,7 +111,6 @@ async function plan(
     checkMaintenanceSettable(cib);
     await checkSbdWatchers(setup, cib, batches.flat());
     const { env, now } = setup.context;
-    if (!isBack) await requireFenceTargets(cib, agentCatalog(env));
     const unknown = await checkRemoteNodes(unpack(cib, { now: now().getTime() }), target, env);
     if (unknown.length > 0)
       setup.note(`Could not ask ${unknown.join(', ')} for their version, which must be ${OLDEST_UPGRADABLE} or later`);
@@ -135,14 +130,10 @@ async function plan(
     const maintenance = maintenanceWith(index === 0 ? record : undefined);
     return batchSteps(maintenance, batch, { prefix, target }, `[${index + 1}/${batches.length}]`);
   });
-  const isOn = ({ node, running }: (typeof surveys)[number]): boolean =>
-    selected.includes(node) || running.every(({ id }) => id === target.id);
-  const isLast = !isBeforeSecrets(target.protocol.max) && surveys.every(isOn);
   return [
     cleanupStep,
     ...(replaced ? [savePreviousStep(setup, members, replaced)] : []),
     ...(batches.length > 0 ? restarts : finishSteps(maintenanceWith(record), [])),
-    ...(isLast ? [importSecretsStep(() => new StackTools(setup, stackOf(target)))] : []),
     reportStep(() => setup.note(result)),
   ];
 }

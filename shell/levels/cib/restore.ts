@@ -140,6 +140,6 @@ async function restoredFrom(source: NamedConfiguration, current: NamedConfigurat
 async function inSchemaOf(current: Element, past: Element): Promise<Element> {
   const to = current.get('validate-with');
   if (to === undefined || to === past.get('validate-with')) return past;
-  const { root } = await (await import('../../../cib/upgrade/upgrade.js')).upgrade(past, { to, corrected: true });
+  const { root } = await (await import('../../../cib/upgrade/upgrade.js')).upgrade(past, { to });
   return root;
 }

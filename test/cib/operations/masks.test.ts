@@ -29,15 +29,11 @@ const TEXT = `<cib validate-with="none" have-quorum="1" admin_epoch="0" epoch="1
       interval="0" rc-code="0" op-status="0" call-id="1" transition-key="1:1:0:term" op-digest="${DIGEST}"/>
   </lrm_resource></lrm_resources></lrm></node_state></status></cib>`;
 
-function open(ignoresMasks = false) {
+function open() {
   const cib = new Cib(parseXml(TEXT));
   const call = async (user: string, request: Request): Promise<string> => {
-    const access = (_: Cib, origin: { user: string; client: string }) => accessOf(cib, origin, 0, { ignoresMasks });
-    const { output } = await perform(
-      cib,
-      { ...request, origin: { user, client: 'test' } },
-      { now: 0, access, isProtocol4: ignoresMasks },
-    );
+    const access = (_: Cib, origin: { user: string; client: string }) => accessOf(cib, origin, 0);
+    const { output } = await perform(cib, { ...request, origin: { user, client: 'test' } }, { now: 0, access });
     return output ? serialize(output) : '';
   };
   const replace = (user: string, text: string) =>
@@ -75,7 +71,4 @@ t.test('a mask keeps the value that it stands for', async (t) => {
     t.equal(stored(), original.replace(from, to), `${user}: ${from}`);
   }
   await t.rejects(open().replace('root', masked.replace('//me:', '//you:')), { code: 'EINVAL' });
-  const previous = open(true);
-  await previous.replace('root', masked);
-  t.equal(previous.stored(), masked, 'a change that 0.8.0 also performs');
 });

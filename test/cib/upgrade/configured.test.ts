@@ -3,7 +3,6 @@ import t from 'tap';
 import { unpackNvpairs } from '../../../cib/rules/nvpairs.js';
 import { localFromEpoch } from '../../../cib/time/local.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
-import { upgrade } from '../../../cib/upgrade/upgrade.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { selectElements } from '../../../cib/xpath/select.js';
@@ -23,7 +22,6 @@ t.test('a shared set keeps its renamed references', async (t) => {
     Object.fromEntries(unpackNvpairs(primitive, 'instance_attributes', { now: localFromEpoch(0) }).values),
   );
   t.same(parameters, Array(2).fill({ ip: '1', 'x:y': '1', 'x.y': '1' }));
-  t.equal((await upgrade(cib)).to, 'pacemaker-3.10', 'the replicated request has the same result as on older nodes');
 });
 
 t.test('a location with a lifetime keeps its score and role', async (t) => {

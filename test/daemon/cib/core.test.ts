@@ -1,11 +1,10 @@
 import t from 'tap';
 import { Core } from '../../../daemon/cib/core.js';
 import type { Effect, Event, Performed } from '../../../daemon/cib/effects.js';
-import { type Entry, type Job, NO_CLIENT } from '../../../daemon/cib/ordering.js';
+import type { Entry, Job } from '../../../daemon/cib/ordering.js';
 
 const CLIENT = 1;
 const SUBSCRIBER = 2;
-const ROLLBACK = { client: NO_CLIENT, isPeerRollback: true };
 const SETTINGS = { checkpointBytes: 1e6, checkpointDelay: 1e6 };
 
 const entryOf = (sequence: number, job: Partial<Job> = {}, isProvisional = false): Event => {
@@ -68,33 +67,6 @@ const STORIES: readonly {
     name: 'it is committed already when others are in doubt',
     events: [entryOf(1), entryOf(2), committed(1), doubtful(2), performed, performed],
     told: ['1 is done', 'notified', '2: no_quorum', 'notified'],
-  },
-  {
-    name: "it is a peer's rollback of an unconfirmed change",
-    events: [entryOf(1, ROLLBACK), performed, committed(1)],
-    told: ['notified'],
-  },
-  {
-    name: 'a confirmation that is ordered before the rollback cancels it',
-    events: [
-      entryOf(1, { request: { operation: 'confirm' } }),
-      entryOf(2, ROLLBACK),
-      entryOf(3),
-      performed,
-      committed(3),
-    ],
-    told: ['1 is done', '2: ENXIO', 'notified', '3 is done'],
-  },
-  {
-    name: 'the slot is free after a rollback, whenever this node learns of its commit',
-    events: [
-      entryOf(1, ROLLBACK),
-      performed,
-      entryOf(2, { request: { operation: 'modify', confirmWithin: 1 } }),
-      performed,
-      committed(2),
-    ],
-    told: ['notified', 'notified', '2 is done'],
   },
   {
     name: 'a query does not wait for it',

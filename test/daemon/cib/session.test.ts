@@ -89,9 +89,9 @@ const refusal = (text: string, code: string, client = '5') => [
 ];
 
 t.test('the first message is a hello of our protocol, or a ping', async (t) => {
-  t.same(new Peer().send('hello', helloId(), '{"protocol":1}'), ['handshake', 'welcome 0']);
+  t.same(new Peer().send('hello', helloId(), '{}'), ['handshake', 'welcome 0']);
   const mismatch = refusal(
-    "protocol version mismatch: daemon 4-5, client 1-3; see 'crm cluster upgrade --status'",
+    "protocol version mismatch: daemon 5, client 1-3; see 'crm cluster upgrade --status'",
     'EPROTONOSUPPORT',
   );
   t.same(new Peer().send('hello', helloId({ min: 1, max: 3 }), '{}'), mismatch);
@@ -99,13 +99,8 @@ t.test('the first message is a hello of our protocol, or a ping', async (t) => {
   const early = new Peer();
   t.same(pinging.send('ping', 0), ['destroy']);
   t.same(early.send('request', 1, QUERY), refusal('unexpected message 3', 'EPROTO'));
-  for (const peer of [pinging, early])
-    t.same(peer.send('hello', helloId(), '{"protocol":1}'), [], 'nothing more is read');
-  t.match(new Peer({ greetingBytes: 5 }).send('hello', helloId(), '{"protocol":1}'), [
-    /closing/,
-    'failed 0 EPROTO',
-    'end',
-  ]);
+  for (const peer of [pinging, early]) t.same(peer.send('hello', helloId(), '{}'), [], 'nothing more is read');
+  t.match(new Peer({ greetingBytes: 5 }).send('hello', helloId(), '{}'), [/closing/, 'failed 0 EPROTO', 'end']);
 });
 
 t.test('an unprivileged client poses as no daemon or node, and has lower limits', async (t) => {

@@ -477,14 +477,3 @@ t.test('a step that leaves the state inconsistent ends the process', async (t) =
   Object.assign(node.controller.nodes.get(4) ?? {}, { expected: 'down' });
   t.throws(() => node.wait(), /a joined node is fenced if it is lost/);
 });
-
-t.test('a candidacy and a sync have the marks that 0.8.0 reads', async (t) => {
-  const node = new Bench();
-  node.group([1, 2, 3]);
-  const messages = node.effects.flatMap((effect) => (effect.kind === 'send' ? effect.message : []));
-  const first = (wanted: string) => messages.find(({ kind }) => kind === wanted);
-  t.has(
-    [first('hello'), first('sync')],
-    [{ candidate: { hasTimeouts: true, marksReleases: true } }, { awaitsInFlight: true }],
-  );
-});

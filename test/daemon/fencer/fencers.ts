@@ -77,8 +77,6 @@ export class Fencers {
   describe = async (_agent: string): Promise<AgentTraits | undefined> => TRAITS;
   /** With `two_node`, the node list has only n1 and n2. */
   hasTwoNode = false;
-  /** Changes a message that a node sends. */
-  rewrite = (_id: number, message: Buffer): Buffer => message;
   /** Milliseconds that a message takes. */
   latency = 1;
   private readonly listeners = new Map<number, GroupListener>();
@@ -199,8 +197,7 @@ export class Fencers {
         if (group === PRESENCE_GROUP) return { send() {}, backlog: 0, leave() {} };
         this.listeners.set(id, listener);
         this.regroup([id], []);
-        const send = (message: Buffer) =>
-          this.broadcast((each) => each.received(this.rewrite(id, message), { node: id, pid: 1 }));
+        const send = (message: Buffer) => this.broadcast((each) => each.received(message, { node: id, pid: 1 }));
         return { send, backlog: 0, leave() {} };
       },
     };

@@ -6,8 +6,8 @@ import { Fencers, type Setup } from './fencers.js';
 interface Side {
   readonly node: 1 | 2;
   readonly request?: Partial<FencingRequest>;
-  /** The peer's fencer: of this release, of 0.8.0, never seen, or still a member. */
-  readonly peer?: 'lost' | 'old' | 'unseen' | 'member';
+  /** The peer's fencer: lost, never seen, or still a member. */
+  readonly peer?: 'lost' | 'unseen' | 'member';
   readonly hasTwoNode?: boolean;
 }
 
@@ -18,13 +18,9 @@ async function waitOf(setup: Setup, { node, request, peer = 'lost', hasTwoNode =
   const fencers = new Fencers();
   const other = 3 - node;
   fencers.hasTwoNode = hasTwoNode;
-  fencers.rewrite = (id, message) =>
-    id === other && peer === 'old'
-      ? Buffer.from(message.toString('latin1').replace('"decidesRaces"', '"unknownField"'), 'latin1')
-      : message;
   for (const id of peer === 'unseen' ? [node] : [1, 2]) await fencers.start(id);
   fencers.configure({ devices: { a: {} }, ...setup });
-  if (peer === 'lost' || peer === 'old') fencers.at(SPLIT_AT - 1, () => fencers.lose(other));
+  if (peer === 'lost') fencers.at(SPLIT_AT - 1, () => fencers.lose(other));
   fencers.at(SPLIT_AT, () => fencers.fence({ target: `n${other}`, ...request }, node));
   await fencers.host.timeline.play(300_000);
   t.match(fencers.events.at(-1), /success$/);
@@ -36,6 +32,7 @@ const SERVES = { servesAlone: true };
 const CASES: readonly (readonly [string, Setup, Side, number])[] = [
   ['the first node', {}, { node: 1 }, 0],
   ['the second node', {}, { node: 2 }, 15],
+  ['the first node, if it has not seen its peer', {}, { node: 1, peer: 'unseen' }, 0],
   ['the first node, if only its peer serves', {}, { node: 1, request: SERVES }, 30],
   ['the second node, if only its peer serves', {}, { node: 2, request: SERVES }, 15],
   ['another step', { options: { 'fencing-race-delay': '1min' } }, { node: 1, request: SERVES }, 120],
@@ -63,6 +60,4 @@ for (const priority of [0, 6, 15, 30, 60])
     };
     const common = (a: number[], b: number[]): number[] => a.filter((each) => b.includes(each));
     t.same(common(await waits(1, 'lost', 'unseen'), await waits(2, 'lost', 'unseen')), []);
-    for (const node of [1, 2] as const)
-      t.same(common(await waits(node, 'old', 'unseen'), [0, priority]), [], `n${node} beside 0.8.0`);
   });

@@ -13,7 +13,7 @@
     </resources>
     <constraints>
       <rsc_location id="on-node" rsc="a">
-        <rule id="pcmk__3_10_upgrade-on-node-lifetime-and-rule" boolean-op="and">
+        <rule id="pcmk__3_10_upgrade-on-node-lifetime-and-rule" boolean-op="and" score="5">
           <rule id="pcmk__3_10_upgrade-on-node-node-score-rule" score="5">
             <expression id="pcmk__3_10_upgrade-on-node-node-score-rule-expr" attribute="#uname" operation="eq" value="north"/>
           </rule>
@@ -23,7 +23,7 @@
         </rule>
       </rsc_location>
       <rsc_location id="by-rule" rsc="b">
-        <rule id="pcmk__3_10_upgrade-by-rule-lifetime-and-rule" boolean-op="and">
+        <rule id="pcmk__3_10_upgrade-by-rule-lifetime-and-rule" boolean-op="and" score="5">
           <rule id="by-rule-site" score="5">
             <expression id="by-rule-site-name" attribute="site" operation="eq" value="east"/>
           </rule>

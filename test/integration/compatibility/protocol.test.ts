@@ -1,4 +1,4 @@
-/** If this fails, see "Versions" in ARCHITECTURE.md. */
+/** If this fails, see docs/design/versions.md. */
 
 import { readFileSync } from 'node:fs';
 import t from 'tap';
@@ -11,7 +11,7 @@ import { GroupBus } from '../../lib/clients/membership/bus.js';
 import { currentSchemas, PROTOCOLS, type Recording, recordingFile, replay } from './recording.js';
 
 /** These fields are never read, so any value is accepted. */
-const MARKS = new Set(Object.keys({ ...CAPABILITY_MARKS.sync, ...CAPABILITY_MARKS.fencerHistory }));
+const MARKS = new Set(Object.keys(CAPABILITY_MARKS.fencerHistory));
 
 const read = (version: number): Recording => JSON.parse(readFileSync(recordingFile(version), 'utf8'));
 

@@ -2,7 +2,6 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { AgentCatalog } from '../../../lib/agents/catalog.js';
 import type { AgentMetadata } from '../../../lib/agents/metadata.js';
-import { requireFenceTargets } from '../../../lib/fencing/untargeted.js';
 import { fenceTargetFindings } from '../../../lib/migration-check/findings.js';
 import { cibWith, pairs } from '../../harness/cib.js';
 
@@ -20,13 +19,14 @@ for (const [parameter, action, values, isRefused] of [
   ['plug', 'status', {}, false],
   ['plug', 'list', { plug: 3 }, true],
 ] as const)
-  t.test(`an upgrade or migration with ${parameter}, ${action} and ${JSON.stringify(values)}`, async (t) => {
+  t.test(`a migration with ${parameter}, ${action} and ${JSON.stringify(values)}`, async (t) => {
     const resources = `<primitive id="f" class="stonith" type="fence_own">${pairs('instance_attributes', 'i', values)}</primitive>`;
     const cib = parseXml(cibWith({ resources }));
     const agents = agentsWith(parameter, action);
     const fix = /crm resource param f set pcmk_host_list NODE$/;
-    if (isRefused) await t.rejects(requireFenceTargets(cib, agents), { code: 'EBUSY', details: [fix] });
-    else await t.resolves(requireFenceTargets(cib, agents));
-    const levels = (await fenceTargetFindings(cib, agents)).map(({ level }) => level);
-    t.same(levels, isRefused ? ['error'] : []);
+    const findings = await fenceTargetFindings(cib, agents);
+    t.same(
+      findings.map(({ level, text }) => [level, fix.test(text)]),
+      isRefused ? [['error', true]] : [],
+    );
   });

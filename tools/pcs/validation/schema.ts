@@ -43,7 +43,7 @@ export async function withSchema(
   if (hasSchema(workspace.cib, version)) return workspace;
   const { upgrade } = await import('../../../cib/upgrade/upgrade.js');
   // The cluster that gets this CIB may run a Pacemaker that does not know our latest schema.
-  const { root, failure } = await upgrade(workspace.cib, { to: `pacemaker-${version}`, corrected: true });
+  const { root, failure } = await upgrade(workspace.cib, { to: `pacemaker-${version}` });
   if (failure) throw new Refused(`Upgrading of CIB to the latest schema failed: ${failure.message}`);
   if (!hasSchema(root, version)) {
     throw new Refused(

@@ -1,6 +1,5 @@
 /** The state of an opened text: its edits, its marks and its saving. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { DraftConflict } from '../../change/request.js';
 import type { EditedText, Marks, OpenedText, Saved } from '../../editor/messages.js';
 import { get, post, postChange, UnknownResult } from '../request.js';
 
@@ -21,10 +20,6 @@ const queryOf = (values: Readonly<Record<string, string | undefined>>): URLSearc
   new URLSearchParams(Object.entries(values).filter((pair): pair is [string, string] => pair[1] !== undefined));
 
 export type SaveResult = Saved | { readonly kind: 'unknown'; readonly text: string };
-
-/** A host with 0.8.0 gives only the text of a conflict, and takes no choice for it. */
-const conflictOf = (given: DraftConflict | string): DraftConflict =>
-  typeof given === 'string' ? { key: given, text: given, sides: [] } : given;
 
 export interface TextState {
   /** Undefined until the text has arrived. */
@@ -93,7 +88,7 @@ export function useText(key: string, id: string | undefined, triggers: readonly 
       if (saved.kind !== 'saved') setSaving(false);
       else if (saved.successor === undefined) revert();
       else unsaved.delete(key);
-      return saved.kind === 'conflict' ? { ...saved, conflicts: saved.conflicts.map(conflictOf) } : saved;
+      return saved;
     },
   };
 }

@@ -2,5 +2,6 @@
 export const PLAIN_REPORT = {
   hasTrial: false,
   hasTickets: false,
+  secretSet: '',
   provenance: { history: 'one', isEmpty: false, isEdited: false, hasFinalTrial: false },
 };

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import t from 'tap';
 import { CibError } from '../../../../cib/result/error.js';
 import type { Setup } from '../../../../lib/hosts/setup.js';
-import { SECRETS_VERSION } from '../../../../lib/os/previous-release.js';
 import { patchCluster } from '../../../../lib/patching/patch.js';
 import { migrate } from '../../../../lib/setup/migration/migrate.js';
 import { upgrade } from '../../../../lib/setup/upgrade/upgrade.js';
@@ -301,21 +300,18 @@ t.test("a failed query does not end the operator's own maintenance mode", async 
   t.equal(cluster.options.get('maintenance-mode'), 'true');
 });
 
-t.test('upgrade and migrate end with the import of the secrets', async (t) => {
-  for (const operation of [UPGRADE, MIGRATE])
-    for (const stderr of ['', 'they differ\nrun: cibsecret sync --from NODE\n']) {
-      const cluster = clusterFor(operation);
-      const calls: unknown[] = [];
-      cluster.protocol = SECRETS_VERSION;
-      cluster.otherSets =
-        '<cluster_property_set id="s"><nvpair id="p" name="p" value="lrm://"/></cluster_property_set>';
-      cluster.override = (argv) => {
-        if (!argv[0]?.endsWith('cibsecret')) return undefined;
-        calls.push([argv.join(' '), ...cluster.daemons.values(), cluster.isInMaintenance]);
-        return { status: stderr ? 1 : 0, stderr };
-      };
-      t.match((await run(cluster, operation)) ?? '', stderr ? /still uses its own secrets.*--from NODE$/s : /^$/);
-      t.same(calls, [[`${INSTALLED}/cibsecret sync`, INSTALLED, INSTALLED, false]]);
-      t.doesNotThrow(() => checkResult(cluster, operation), `${operation.name} is not rolled back`);
-    }
+t.test('migrate ends with the import of the secrets', async (t) => {
+  for (const stderr of ['', 'they differ\nrun: cibsecret sync --from NODE\n']) {
+    const cluster = clusterFor(MIGRATE);
+    const calls: unknown[] = [];
+    cluster.otherSets = '<cluster_property_set id="s"><nvpair id="p" name="p" value="lrm://"/></cluster_property_set>';
+    cluster.override = (argv) => {
+      if (!argv[0]?.endsWith('cibsecret')) return undefined;
+      calls.push([argv.join(' '), ...cluster.daemons.values(), cluster.isInMaintenance]);
+      return { status: stderr ? 1 : 0, stderr };
+    };
+    t.match((await run(cluster, MIGRATE)) ?? '', stderr ? /still uses its own secrets.*--from NODE$/s : /^$/);
+    t.same(calls, [[`${INSTALLED}/cibsecret sync`, INSTALLED, INSTALLED, false]]);
+    t.doesNotThrow(() => checkResult(cluster, MIGRATE), 'it is not rolled back');
+  }
 });

@@ -44,8 +44,6 @@ export class RunningSite {
   /** Answers before the simulated programs. */
   override: Program = () => undefined;
   hostname = 'workstation';
-  /** The newest protocol of the builds. */
-  protocol = 1;
 
   constructor(
     directory: string,
@@ -121,7 +119,7 @@ export class RunningSite {
       const index = Number(/^\/proc\/(\d)/.exec(path)?.[1] ?? 0);
       const build = {
         id: ['9.1.0', '9.0.0'][index],
-        protocol: { min: 1, max: this.protocol },
+        protocol: { min: 1, max: 1 },
         format: 2,
         commands: BUILDS[index],
       };
