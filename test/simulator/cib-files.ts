@@ -20,6 +20,8 @@ export function without(disk: Disk, names: RegExp): Disk {
 
 export const copyOf = (disk: Disk): Disk => without(disk, /^$/);
 
+export const hasJournal = (disk: Disk): boolean => [...disk.paths].some((path) => path.includes('/journal-'));
+
 export const cibFileOf = (disk: Disk): string => String(disk.get(FILE));
 
 function addResource(cib: Element, id: string): Element {

@@ -6,7 +6,17 @@ import assert from 'node:assert/strict';
 import type { Request } from '../../cib/operations/request.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { Disk } from '../daemon/cib/disk.js';
-import { cibFileOf, copyOf, editByHand, editWithTool, restoreFile, WINNING_EDITS, without } from './cib-files.js';
+import {
+  cibFileOf,
+  copyOf,
+  editByHand,
+  editWithTool,
+  hasJournal,
+  restoreFile,
+  WINNING_EDITS,
+  without,
+} from './cib-files.js';
+import { LastTogether } from './cib-last-together.js';
 import { Host } from './host.js';
 import { FakeMembership } from './membership.js';
 import { Random } from './random.js';
@@ -42,8 +52,8 @@ interface Episode {
   readonly edit: string;
   /** The objects that were added afterwards, while the nodes started. */
   readonly later: string[];
-  /** Those of them that were answered as provisional, because the missing node may have run last. */
-  readonly provisional: string[];
+  /** They were provisional, because the missing node may have run last. */
+  isLaterProvisional: boolean;
   /** A node that the operator left alone has accepted one of those. */
   isLaterOnRealCib: boolean;
   /** A node has kept running, so the status must survive. */
@@ -66,6 +76,7 @@ export class OperatorStory {
   private readonly membership: FakeMembership;
   private readonly disks = new Map(IDS.map((id) => [id, new Disk()]));
   private readonly running = new Map<number, { host: Host; cib: SimulatedCib }>();
+  private readonly together = new LastTogether();
   private readonly log: string[] = [];
   private pid = 100;
   private objects = 0;
@@ -119,6 +130,7 @@ export class OperatorStory {
     const starting = startCib(host, this.random, this.disks.get(id)!, `boot-${pid}`, connection, pid, log);
     await this.timeline.play(SETTLE_MS);
     this.running.set(id, { host, cib: await starting });
+    this.together.start(id);
   }
 
   /** Cut the power at any step of a start. */
@@ -144,6 +156,7 @@ export class OperatorStory {
     this.note(`${isClean ? 'stop' : 'crash'} node${id}`);
     const { host, cib } = this.running.get(id)!;
     this.running.delete(id);
+    this.together.stop(id, isClean);
     if (isClean) void cib.driver.stop();
     await this.timeline.play(1500);
     await this.powerOff(id, host);
@@ -174,8 +187,7 @@ export class OperatorStory {
     return answer;
   }
 
-  /** @param provisional collects the changes that are not acknowledged, where that is allowed */
-  private async add(id: number, kind: 'resource' | 'setting', provisional?: string[]): Promise<string> {
+  private async add(id: number, kind: 'resource' | 'setting'): Promise<string> {
     const object = `${kind}-${++this.objects}`;
     const [section, name] = kind === 'resource' ? ['resources', 'primitive'] : ['crm_config', 'cluster_property_set'];
     const body = kind === 'resource' ? ' class="ocf" provider="test" type="Dummy"' : '';
@@ -185,15 +197,16 @@ export class OperatorStory {
       section,
       input: parseXml(`<${name} id="${object}"${body}/>`),
     });
-    if (provisional && answer instanceof Error && /provisional/.test(answer.message)) provisional.push(object);
-    else assert.ok(answer && !(answer instanceof Error), 'a majority accepts changes');
+    const problem = answer instanceof Error ? answer.message : '';
+    if (this.together.isProvisional) assert.match(problem, /provisional/, 'a change is provisional if that is due');
+    else assert.ok(answer && problem === '', `a majority acknowledges a change that is not at risk: ${problem}`);
     return object;
   }
 
-  private async addSome(most: number, kind: 'resource' | 'setting', provisional?: string[]): Promise<string[]> {
+  private async addSome(most: number, kind: 'resource' | 'setting'): Promise<string[]> {
     const added: string[] = [];
     for (let left = Math.ceil(this.random.between(0, most)); left > 0; left--)
-      added.push(await this.add(this.random.pick([...this.running.keys()]), kind, provisional));
+      added.push(await this.add(this.random.pick([...this.running.keys()]), kind));
     return added;
   }
 
@@ -210,6 +223,8 @@ export class OperatorStory {
   private async playEpisode(): Promise<Episode> {
     const { random } = this;
     const backups = new Map(IDS.map((id) => [id, copyOf(this.disks.get(id)!)]));
+    const { memories } = this.together;
+    const savedMemories = new Map(memories);
     await this.addSome(3, 'resource');
     const action = random.pick(ACTIONS);
     // An editor shows only cib.xml, which lags behind the journal after a crash.
@@ -229,6 +244,10 @@ export class OperatorStory {
     this.note(`${action} on ${touched}`);
     const oldFile = cibFileOf(backups.get(touched[0]!)!);
     for (const id of touched) this.disks.set(id, await this.act(action, id, edit, backups.get(id)!, oldFile));
+    for (const id of touched) {
+      if (action === 'restore the directory') memories.set(id, savedMemories.get(id));
+      else if (!hasJournal(this.disks.get(id)!)) memories.delete(id);
+    }
     const episode: Episode = {
       action,
       touched,
@@ -236,7 +255,7 @@ export class OperatorStory {
       before,
       edit,
       later: [],
-      provisional: [],
+      isLaterProvisional: false,
       isLaterOnRealCib: false,
       keepsRunning: this.running.size > 0,
       isEarly: this.running.size === 0,
@@ -277,8 +296,9 @@ export class OperatorStory {
         (this.running.size === 1 && isCurrentEdit(id));
       if (this.running.size === 2 && random.chance(0.5)) {
         episode.isLaterOnRealCib = [...this.running.keys()].some((each) => !episode.touched.includes(each));
+        episode.isLaterProvisional = this.together.isProvisional;
         await this.record(id, 'down');
-        episode.later.push(...(await this.addSome(8, random.pick(['resource', 'setting']), episode.provisional)));
+        episode.later.push(...(await this.addSome(8, random.pick(['resource', 'setting']))));
       }
       // Every change of the membership raises the term.
       const crashes = random.pick([0, 0, 1, 4]);
@@ -330,7 +350,7 @@ function judge(episode: Episode, active: string[], recoverable: string[], notice
   const survives = isHarmless || current.some((id) => !touched.includes(id));
   const lost = missingFrom(active, before);
 
-  const acknowledged = missingFrom(episode.provisional, [...before, ...later]);
+  const acknowledged = episode.isLaterProvisional ? before : [...before, ...later];
   if (isHarmless) assert.deepEqual(missingFrom(active, acknowledged), [], 'an edit loses no acknowledged change');
   const mustApply = isEarly || (action === 'edit with a tool' && hasJoined);
   if (isEdit && mustApply && later.length === 0 && touched.some((id) => current.includes(id)))

@@ -23,4 +23,20 @@ export const CUSTODY_BREAKS: readonly Break[] = [
     '[]',
     'daemon/cib/core.js',
   ),
+  {
+    name: 'custody: a change is final without the node that stopped last',
+    story: 'operator',
+    file: CUSTODY,
+    from: '{ absent, isFenceable: false, awaitsFencing: false }',
+    to: 'undefined',
+    violation: /a change is provisional if that is due/,
+  },
+  {
+    name: 'custody: a node that has stopped cleanly still counts',
+    story: 'operator',
+    file: CUSTODY,
+    from: 'this.remove(node);',
+    to: ';',
+    violation: /acknowledges a change that is not at risk/,
+  },
 ];
