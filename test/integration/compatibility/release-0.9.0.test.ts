@@ -1,7 +1,8 @@
 /**
  * Commit ec4fc0d9 wrote the fixture in labs; never edit it. `db` prefers node1, but ran on node2 when it was restarted.
  * The CIB directory is from after a split, in which node3 changed `d`; `exported.xml` is from before that. The draft has
- * three changes. `postgresql/` has the files of a primary, without its database.
+ * three changes. `postgresql/` has the files of a primary, without its database. The release itself wrote `cycle.xml`
+ * and `uncertain/`.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -49,12 +50,13 @@ t.test('a block, a double run, and the objects of a dropped change', async (t) =
   t.match(unresolvedChanges(noticesIn(parseXml(read('dropped.xml')))), [{ objects: 'd-meta_attributes-priority' }]);
 });
 
-t.test('the hold of a bounce is no part of a saved configuration', async (t) => {
-  t.match(await outputOf(t, 'crm_resource -r db --meta -g target-role', 'bounce.xml'), 'STOPPED');
-  const saved = await outputOf(t, 'crm configure save -', 'bounce.xml');
-  t.match(saved, 'primitive db');
-  t.notMatch(saved, 'target-role');
-});
+for (const purpose of ['bounce', 'cycle'])
+  t.test(`the hold of a ${purpose} is no part of a saved configuration`, async (t) => {
+    t.match(await outputOf(t, 'crm_resource -r db --meta -g target-role', `${purpose}.xml`), 'STOPPED');
+    const saved = await outputOf(t, 'crm configure save -', `${purpose}.xml`);
+    t.match(saved, 'primitive db');
+    t.notMatch(saved, 'target-role');
+  });
 
 t.test('the custodians, the base of an exported file, and the steps of a draft', async (t) => {
   const directory = copyFixture(t);
@@ -89,13 +91,16 @@ t.test('the custodians, the base of an exported file, and the steps of a draft',
   t.match(stdout, 'priority=5', 'a later change stays');
 });
 
-t.test('the resources that a boot has started', async (t) => {
-  const system = new ProcessTable().add(new Host(new Timeline()));
-  system.files.makeDirectory('/run/started');
-  for (const name of list('started')) system.files.write(`/run/started/${name}`, '');
-  const host = { system, boot: 'a2d2d791-9cfa-49ca-9194-a9bbf1d06c0e' };
-  t.same(new MarkFiles('/run', host, (_, text) => t.fail(text)).open('started').sort(), ['blind', 'db']);
-});
+for (const [mark, boot, resources] of [
+  ['started', 'a2d2d791-9cfa-49ca-9194-a9bbf1d06c0e', ['blind', 'db']],
+  ['uncertain', 'fb475919-8802-4adb-935b-b44872ddd35f', ['db']],
+] as const)
+  t.test(`the ${mark} resources of a boot`, async (t) => {
+    const system = new ProcessTable().add(new Host(new Timeline()));
+    system.files.makeDirectory(`/run/${mark}`);
+    for (const name of list(mark)) system.files.write(`/run/${mark}/${name}`, '');
+    t.same(new MarkFiles('/run', { system, boot }, (_, text) => t.fail(text)).open(mark).sort(), resources);
+  });
 
 t.test("the PostgreSQL agent's stamps, and the files of its keeper", async (t) => {
   const directory = join(copyFixture(t), 'postgresql');
