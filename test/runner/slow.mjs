@@ -9,7 +9,6 @@ export const SLOW_TESTS = [
   'cib/schema/accept',
   'cib/xpath/limits',
   'daemon/attributes/manager',
-  'daemon/cib/mislabelled',
   'daemon/cib/replication/replication',
   'daemon/cib/restart',
   'daemon/controller/administration',
