@@ -10,8 +10,10 @@ import { checkRequest } from '../../../lib/shape/request.js';
 import { GroupBus } from '../../lib/clients/membership/bus.js';
 import { currentSchemas, PROTOCOLS, type Recording, recordingFile, replay } from './recording.js';
 
+/** The previous release, whose messages are recorded, sends these for its own predecessor. */
+const FORMER_MARKS = ['hasTimeouts', 'marksReleases', 'awaitsInFlight', 'sendsHeartbeats'];
 /** These fields are never read, so any value is accepted. */
-const MARKS = new Set(Object.keys(CAPABILITY_MARKS.fencerHistory));
+const MARKS = new Set([...FORMER_MARKS, ...Object.keys(CAPABILITY_MARKS.fencerHistory)]);
 
 const read = (version: number): Recording => JSON.parse(readFileSync(recordingFile(version), 'utf8'));
 
