@@ -1,3 +1,5 @@
+import { int32 } from '../../number/int.js';
+import type { Element } from '../../xml/element.js';
 import { findResource, register, renameInHistory, withoutInstance } from '../find.js';
 import { addInstance } from '../kinds/clone.js';
 import type { Build } from '../kinds/kind.js';
@@ -7,9 +9,19 @@ import type { Node } from '../model/node.js';
 import { bundleOf, isAnonymousClone, isGuest, isPrimitive, topResource, within } from '../model/relations.js';
 import type { Clone, Resource } from '../model/resource.js';
 import { unpackResource } from '../resource.js';
+import { Exit, isFailureEntry, isProbeEntry } from './operation.js';
+import { noteProbed } from './resource-state.js';
 
-/** Finds the resource for a history id on a node. For an anonymous clone, it takes a free instance or creates one. */
-export function findByHistory(cluster: Cluster, node: Node, id: string): Resource | undefined {
+/**
+ * Finds the resource for a history id on a node. For an anonymous clone, it takes a free instance or creates one.
+ * @returns `probed` for a history that needs no new instance, because it only shows that the clone is stopped there
+ */
+export function findByHistory(
+  cluster: Cluster,
+  node: Node,
+  id: string,
+  operations: readonly Element[],
+): Resource | 'probed' | undefined {
   let resource = findResource(cluster, id);
   // An orphaned replica shares its history id with the remaining replicas. If the orphan is unpacked first, Pacemaker
   // assigns their history to it.
@@ -27,9 +39,11 @@ export function findByHistory(cluster: Cluster, node: Node, id: string): Resourc
   }
   if (isAnonymousClone(top)) {
     const bundle = bundleOf(top);
-    resource = bundle
+    const instance = bundle
       ? bundle.replicas.find((replica) => replica.node === node)?.child
-      : instanceOn(node, top, withoutInstance(id));
+      : instanceOn(node, top, withoutInstance(id), operations);
+    if (instance === 'probed') return instance;
+    resource = instance;
   }
   if (resource && id !== resource.id && id !== resource.historyId) renameInHistory(cluster, resource, id);
   return resource;
@@ -41,16 +55,32 @@ function anonymousReplicaOn(node: Node, id: string): Resource | undefined {
 }
 
 /** The instance of an anonymous clone that is active on a node, or else an inactive one. */
-function instanceOn(node: Node, clone: Clone, id: string): Resource | undefined {
+function instanceOn(
+  node: Node,
+  clone: Clone,
+  id: string,
+  operations: readonly Element[],
+): Resource | 'probed' | undefined {
   const { active, free } = searchInstances(node, clone, id);
   const found = active ?? free;
   if (found && !needsExtraInstance(found, node, clone)) return found;
+  // Pacemaker looks only at the last operation, and so overlooks a failure before the probe.
+  const first = operations.length > 0 && operations.every(isStoppedProbe) && memberNamed(clone, id);
+  if (first) {
+    noteProbed(first, node);
+    return 'probed';
+  }
   const build: Build = (element, parent, number) => unpackResource(clone.cluster, element, parent, number);
   const instance = addInstance(clone, build);
   if (!instance) return undefined;
   register(clone.cluster, instance);
   return memberNamed(instance, id);
 }
+
+const isStoppedProbe = (operation: Element): boolean =>
+  isProbeEntry(operation) &&
+  !isFailureEntry(operation) &&
+  int32(operation.get('rc-code'), Exit.error) === Exit.notRunning;
 
 /** A lost node gets an extra instance if the resource needs no fencing, unless clone-max equals the node count. */
 function needsExtraInstance(found: Resource, node: Node, clone: Clone): boolean {

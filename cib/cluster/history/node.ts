@@ -54,7 +54,8 @@ function unpackHistory(cluster: Cluster, node: Node, entry: Element, stopNeeded:
   }
   const operations = entry.elements('lrm_rsc_op');
   if (operations.length === 0 && !cluster.options.shutdownLock) return undefined;
-  let resource = findByHistory(cluster, node, id);
+  let resource = findByHistory(cluster, node, id, operations);
+  if (resource === 'probed') return undefined;
   if (!resource && operations.length > 0) resource = removedResource(cluster, id, entry);
   if (!resource) return undefined;
   if (cluster.options.shutdownLock) readShutdownLock(cluster, resource, node, entry);

@@ -41,7 +41,7 @@ export function applyHistoryState(resource: Resource, node: Node, progress: Hist
 }
 
 /** Marks the resource as probed on a node, along with any anonymous clone that contains it. */
-function noteProbed(resource: Resource, node: Node): void {
+export function noteProbed(resource: Resource, node: Node): void {
   for (let at: Resource | undefined = resource; at; at = at.parent) {
     if (!at.probed.has(node)) at.probed.set(node, node);
     if (at.unique) break;
