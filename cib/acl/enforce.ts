@@ -6,7 +6,7 @@ import type { Acl } from './acl.js';
 import { Marks } from './marks.js';
 
 /** Receives each ACL decision. `source` is the name of Pacemaker's function, which users select traces by. */
-export type Trace = (source: 'pcmk__check_acl' | 'pcmk__apply_creation_acl', text: string) => void;
+export type Trace = (source: 'pcmk__check_acl' | 'check_creation_disallowed', text: string) => void;
 
 /**
  * Checks an applied change against an ACL. Removed nodes are checked in the old document, created nodes in the new one,
@@ -91,18 +91,18 @@ export class Enforcer {
     const what = `<${node.name}>`;
     const id = `with id="${node.id ?? '<unset>'}"`;
     if (isScaffolding(node)) {
-      this.trace('pcmk__apply_creation_acl', `Creation of ${what} scaffolding ${id} is implicitly allowed`);
+      this.trace('check_creation_disallowed', `Creation of ${what} scaffolding ${id} is implicitly allowed`);
       // Scaffolding is allowed only around permitted content, because an id alone can have an effect.
       const allowed = node.children.map((child) => this.checkCreation(child)).includes(true);
       if (!allowed && !this.after.may(node, 'write')) this.refuse(node);
       return allowed;
     }
     if (!this.check(this.after, node)) {
-      this.trace('pcmk__apply_creation_acl', `ACLs disallow creation of ${what} ${id}`);
+      this.trace('check_creation_disallowed', `ACLs disallow creation of ${what} ${id}`);
       this.refuse(node);
       return false;
     }
-    this.trace('pcmk__apply_creation_acl', `ACLs allow creation of ${what} ${id}`);
+    this.trace('check_creation_disallowed', `ACLs allow creation of ${what} ${id}`);
     for (const child of node.children) this.checkCreation(child);
     return true;
   }

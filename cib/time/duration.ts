@@ -97,5 +97,5 @@ export function durationSeconds({ years, months, days, seconds }: Duration): num
 }
 
 function failure(message: string): TimeError {
-  return new TimeError('crm_time_parse_duration', message);
+  return new TimeError('pcmk__time_parse_duration', message);
 }

@@ -8,7 +8,7 @@ const INT_MAX = 2_147_483_647;
 
 /**
  * An ISO 8601 date with or without a time of day: `YYYY-MM-DD`, `YYYYMMDD`, `YYYY-DDD`,
- * `YYYY-Www-D`, `epoch` or, for today, just a time; then a space or `T`, a time and a time zone. A
+ * `YYYY-Www-D`, `YYYY`, `epoch` or, for today, just a time; then a space or `T`, a time and a time zone. A
  * date without a time is midnight UTC, a time without a zone is local. The text may go on after
  * the date, as in a period.
  *
@@ -38,6 +38,9 @@ function parseDateAndTime(text: string, now: DateTime): DateTime {
 
 const midnight = (year: number, day: number): DateTime => ({ year, day, second: 0, offset: 0 });
 
+/** Pacemaker takes any leading number for a year, so that it reads `2031-W05` as 1 January. */
+const YEAR_ALONE = /^\d{4}(?:$|[ T/])/;
+
 function parseDay(text: string): DateTime {
   let fields = scan(text, [0, '-', 0, '-', 0]);
   if (fields.length === 1) fields = scan(text, [4, 2, 2]);
@@ -46,6 +49,7 @@ function parseDay(text: string): DateTime {
   if (fields.length === 2) return dayOfYear(text, fields[0] as number, fields[1] as number);
   fields = scan(text, [0, '-W', 0, '-', 0]);
   if (fields.length === 3) return dayOfWeek(text, fields[0] as number, fields[1] as number, fields[2] as number);
+  if (YEAR_ALONE.test(text)) return dayOfYear(text, Number.parseInt(text, 10), 1);
   throw invalid(text);
 }
 

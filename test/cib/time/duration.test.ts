@@ -38,12 +38,12 @@ const tooLarge = (text: string): string =>
   `'${text}' could not be parsed as an ISO 8601 duration because the the parsed value for one or more time units is too large`;
 
 const REFUSED: [text: string, step: string, message: string][] = [
-  ['', 'crm_time_parse_duration', 'No ISO 8601 time duration given'],
-  ['1D', 'crm_time_parse_duration', not('1D', "it does not start with a 'P'")],
-  ['P', 'crm_time_parse_duration', not('P', "nothing follows 'P'")],
-  ['P 1D', 'crm_time_parse_duration', not('P 1D', "nothing follows 'P'")],
-  ['PT', 'crm_time_parse_duration', not('PT', 'no amounts and units given')],
-  ['P0D', 'crm_time_parse_duration', not('P0D', 'no amounts and units given')],
+  ['', 'pcmk__time_parse_duration', 'No ISO 8601 time duration given'],
+  ['1D', 'pcmk__time_parse_duration', not('1D', "it does not start with a 'P'")],
+  ['P', 'pcmk__time_parse_duration', not('P', "nothing follows 'P'")],
+  ['P 1D', 'pcmk__time_parse_duration', not('P 1D', "nothing follows 'P'")],
+  ['PT', 'pcmk__time_parse_duration', not('PT', 'no amounts and units given')],
+  ['P0D', 'pcmk__time_parse_duration', not('P0D', 'no amounts and units given')],
   ['PD', 'parse_duration_element', element('PD', "no valid integer at 'D'")],
   ['P1.5D', 'parse_duration_element', element('P1.5D', "'.' is not a valid time unit")],
   ['P.5D', 'parse_duration_element', element('P.5D', "no valid integer at '.5D'")],

@@ -23,6 +23,10 @@ const DATES: Record<string, DateTime> = {
   'Epoch/P1D': at(1970, 1),
   '2031-01-01 10': at(2031, 1, 36_000, 7200),
   '2031-1-1': at(2031, 1),
+  '2031': at(2031, 1),
+  '2031/P1Y': at(2031, 1),
+  '2031T06Z': at(2031, 1, 21_600),
+  '2031 06Z': at(2031, 1, 21_600),
 };
 
 const TIMES: Record<string, DateTime> = {
@@ -64,7 +68,10 @@ const REFUSED: [text: string, step: string, message: string][] = [
   ['', 'parse_date', 'No ISO 8601 date/time specification given'],
   ['tomorrow', 'parse_date', not('tomorrow')],
   ['epochs', 'parse_date', not('epochs')],
-  ['2031', 'parse_date', not('2031')],
+  ['31', 'parse_date', not('31')],
+  ['203101', 'parse_date', not('203101')],
+  ['2031-W05', 'parse_date', not('2031-W05')],
+  ['0000', 'parse_date', not('0000', "0' is not a valid year")],
   ['2031-00-10', 'parse_date', not('2031-00-10', "0' is not a valid month")],
   ['2031-13-10', 'parse_date', not('2031-13-10', "13' is not a valid month")],
   ['2031-04-31', 'parse_date', not('2031-04-31', "31' is not a valid day of the month")],
