@@ -26,7 +26,7 @@ export type Source = 'live' | 'copy' | 'text';
 /** Hosts, files and most daemons ignore CIB_user, so these would run with the rights of the process. */
 const NEEDS_OWN_RIGHTS: readonly Effect[] = ['inspects', 'local', 'operates', 'acts'];
 /** Hosts only add details to their answers, and such a handle gets no access to hosts. */
-const ANSWERED_FROM_CIB = ['resource why', 'audit', 'configure audit', 'configure ptest'];
+const ANSWERED_FROM_CIB = ['resource why', 'audit', 'configure audit', 'configure simulate'];
 const NEEDS_MORE_THAN_TEXT: readonly Effect[] = ['local', 'acknowledges', 'operates'];
 /** Shadow copies and logs belong to this machine's cluster, which is not that of the text. */
 const LEVELS_OF_MACHINE = ['cib', 'history'];

@@ -9,5 +9,5 @@ export function* checkOrderings({ cluster }: Survey): Iterable<HealthFinding> {
     yield finding('ordering-cycle', text, { inspect: crm('configure', 'show', ...constraints) });
   }
   const stall = stallOf(cluster);
-  if (stall) yield finding('transition-stalled', stall.text, { inspect: crm('configure', 'ptest', 'nograph') });
+  if (stall) yield finding('transition-stalled', stall.text, { inspect: crm('configure', 'simulate', 'nograph') });
 }

@@ -14,9 +14,9 @@ import { isSimulationWord, SIMULATION_WORDS } from '../arguments.js';
 const FROM_STDIN = ['-x', '-'];
 
 export const SIMULATE = command({
-  name: 'ptest',
+  name: 'simulate',
   readsStatus: true,
-  aliases: ['simulate'],
+  aliases: ['ptest'],
   summary: 'Simulate the transition that the staged edits would cause',
   help: 'Runs the scheduler on the edited configuration, with the current status or the one set in `cibstatus`. `actions` shows only the actions, `scores` and `utilization` add allocation scores and utilization, and each v increases the verbosity. `impact` gives a summary.',
   examples: ['simulate', 'simulate nograph scores', 'simulate actions'],

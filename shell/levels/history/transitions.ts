@@ -226,7 +226,7 @@ function transitionLines({ node, name, start, end, actions, events }: ShownTrans
 
 async function show(session: Session, explorer: Explorer, transition: Transition, options: readonly string[]) {
   const { path, actions } = transition;
-  session.say('info', `running ptest with ${path}`);
+  session.say('info', `running crm_simulate with ${path}`);
   const outputFlags = simulationFlags(options);
   const args = ['-x', path, '-S', ...outputFlags];
   const simulates = outputFlags.length > 0 || options.includes('actions');

@@ -234,7 +234,7 @@ export const OFFLINE: Exercises = {
     ['crm node utilization beta set cpu 4', 'crm node utilization beta show cpu', /value=4/],
     ['crm node utilization beta delete cpu', 'crm node show beta', butNot(/beta/, /cpu/)],
     'crm resource utilization a set cpu 4',
-    ['crm configure ptest nograph scores utilization', /(?=.*allocation score)(?=.*utilization on \w+: cpu=4)/s],
+    ['crm configure simulate nograph scores utilization', /(?=.*allocation score)(?=.*utilization on \w+: cpu=4)/s],
     ['crm cibstatus run nograph utilization', /utilization on \w+: cpu=4/],
     ['crm resource utilization a delete cpu', xmlOf('a'), butNot(/primitive/, /cpu/)],
     ['crm audit resources', /vip/],

@@ -99,7 +99,7 @@ async function violations(line: string, situation: Situation): Promise<string[]>
 /** The commands of `pcs cluster node` also act on hosts, which their dry run skips. */
 const EDITS = /^pcs (?!cluster node)|^crm (?:configure|resource|node|maintenance) /;
 const READS =
-  / (?:show|status|config|list|get\S*|describe|ref|relations|query|why|locate|scores|operations|constraints|audit|test|ptest|verify|plan|cib|cibstatus|history|ra)\b/;
+  / (?:show|status|config|list|get\S*|describe|ref|relations|query|why|locate|scores|operations|constraints|audit|test|simulate|verify|plan|cib|cibstatus|history|ra)\b/;
 /** The stepped cluster has no remote nodes. */
 const linesFor = (command: TableCommand): string[] =>
   linesOf(command, SEED).filter((line) => !/--wait|--simulate|\b(?:bundle|box|boxed|far|vm|guest)\b/.test(line));

@@ -50,7 +50,7 @@ export const USAGE: readonly (readonly [command: RegExp, ...syntaxes: string[]])
   [/^crm resource utilization/, '<rsc> (set cpu 2 | delete cpu | show cpu)'],
   [/^crm node attribute/, '<node> (set rack 9 | set standby off | delete rack | show rack | show standby)'],
   [/^crm node utilization/, '<node> (set cpu 2 | delete cpu | show cpu)'],
-  [/^crm (?:status|cib new|configure (?:schema|ptest)|cibstatus (?:run|simulate))$/, ''],
+  [/^crm (?:status|cib new|configure (?:schema|simulate)|cibstatus (?:run|simulate))$/, ''],
   [/^crm configure set/, '(<rsc>.port|<rsc>.priority|<rsc>.meta.priority) 8', '<rsc>.(monitor|start).timeout 50s'],
   [/^crm configure unset/, '(<rsc>.params.port|<rsc>.meta.priority|<rsc>.monitor.timeout)'],
   [/^crm configure get_property/, '<property>'],

@@ -142,7 +142,7 @@ t.test('programs', async (t) => {
   );
   t.ok(await on.run('configure edit'), on.output());
   t.same(ran.splice(0), ['edited']);
-  t.match(await said(on, 'configure ptest'), 'simulated\n');
+  t.match(await said(on, 'configure simulate'), 'simulated\n');
   t.same(ran, [`${bin}/pt -S -x - on <cib`]);
   t.ok(await on.run(`configure graph dot ${directory}/x.svg svg`), on.output());
   t.equal(called(), 'drawer -Tsvg\n');

@@ -112,7 +112,7 @@ t.test('transitions', async (t) => {
   t.match(await said('history transitions'), /10:00:05 - 10:00:09: pe-input-7 +alpha +vip\n/);
   t.match(
     await said('history transition 7'),
-    /running ptest with .*pe-input-7.bz2\nTransition alpha:pe-input-7 \(10:00:05 - 10:00:09\):\n\ttotal 4 actions: 3 Complete, 1 Skipped\n/,
+    /running crm_simulate with .*pe-input-7.bz2\nTransition alpha:pe-input-7 \(10:00:05 - 10:00:09\):\n\ttotal 4 actions: 3 Complete, 1 Skipped\n/,
   );
   t.match(await said('history transition'), 'Transition alpha:pe-input-8 (10:05:00 - [unfinished])');
   t.equal(await said('history transition tags 7'), 'vip\n');

@@ -196,7 +196,10 @@ export const CONFIGURE_ROWS: LevelRows = {
       },
       { run: 'configure validate-all g', fails: true, prints: 'ERROR: configure.validate-all: Not a primitive: g\n' },
     ],
-    ptest: [{ run: 'configure ptest nograph', prints: /Transition Summary:/ }],
+    simulate: [
+      { run: 'configure simulate nograph', prints: /^(?!.*deprecated).*Transition Summary:/s },
+      { run: 'configure ptest nograph', prints: /deprecated, please use 'simulate'.*Transition Summary:/s },
+    ],
     rsctest: [
       {
         run: 'configure rsctest vip',

@@ -140,11 +140,11 @@ t.test('graph draws nodes, resources, orders and locations', async (t) => {
   t.ok(existsSync(join(directory, '.config', 'crm', 'graph.json')));
 });
 
-t.test('ptest shows what would be done', async (t) => {
+t.test('simulate shows what would be done', async (t) => {
   const { good, bad } = configure(t.testdir());
-  t.match(await good('ptest nograph'), 'Transition Summary:');
-  t.match(await good('ptest actions'), 'No actions found.');
-  await bad('ptest what');
+  t.match(await good('simulate nograph'), 'Transition Summary:');
+  t.match(await good('simulate actions'), 'No actions found.');
+  await bad('simulate what');
 });
 
 t.test('assist makes templates and weak bonds', async (t) => {

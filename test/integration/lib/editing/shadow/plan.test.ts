@@ -59,7 +59,7 @@ t.test('the plan of a copy is for the present status, and changes nothing', asyn
   t.match(await copy('configure impact'), move);
   const tool = await invoke(crmShadow, ['--commit', 's', '--merge', '--dry-run'], { env });
   t.match(tool, { code: 2, stdout: /rsc_location id="away"[\s\S]*Move +web from n2 to n1/ });
-  for (const line of ['status', 'resource why web', 'configure ptest', 'audit'])
+  for (const line of ['status', 'resource why web', 'configure simulate', 'audit'])
     t.match(
       (await shell(line, { env: { CIB_shadow: 's' } })).output,
       /WARNING: this uses the status in shadow copy 's', not the cluster's/,
