@@ -1,18 +1,10 @@
-/**
- * npm run scheduler-cases [-- REPOSITORY COMMIT]: fetches Pacemaker's scheduler cases into .conformance/, where the
- * tests find them.
- */
-import { at, run } from './bootstrap.mjs';
+// @ts-check
+/** npm run scheduler-cases: prints the directory of Pacemaker's scheduler cases. Exits with 2 if it cannot fetch them. */
+import { FetchFailed, schedulerCases } from './pacemaker.mjs';
 
-const UPSTREAM = 'https://github.com/ClusterLabs/pacemaker';
-/** The expected results change with Pacemaker's scheduler, and ours follows this commit. */
-const PINNED_COMMIT = '0a519a6e6b1663bb655b3f81afffff70529c50c4';
-
-const [repository = UPSTREAM, commit = PINNED_COMMIT] = process.argv.slice(2);
-const directory = at('.conformance');
-const git = (...args) => run('git', ['-C', directory, ...args]);
-
-run('git', ['init', '--quiet', directory]);
-git('sparse-checkout', 'set', '--no-cone', '/cts/scheduler/');
-git('fetch', '--depth=1', repository, commit);
-git('checkout', '--quiet', '--detach', 'FETCH_HEAD');
+try {
+  console.log(schedulerCases());
+} catch (error) {
+  console.error(error instanceof Error ? error.message : error);
+  process.exitCode = error instanceof FetchFailed ? 2 : 1;
+}

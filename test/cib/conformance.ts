@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CONFORMANCE } from '../harness/repository.js';
 
@@ -9,8 +9,8 @@ export interface Sample {
 
 /** The CIBs of Pacemaker's scheduler cases; none where they are missing. */
 export function conformanceCibs(): Sample[] {
+  if (!CONFORMANCE) return [];
   const folder = join(CONFORMANCE, 'xml');
-  if (!existsSync(folder)) return [];
   return readdirSync(folder)
     .filter((file) => file.endsWith('.xml'))
     .sort()

@@ -16,6 +16,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at } from '../../build/bootstrap.mjs';
+import { schedulerCases } from '../../build/pacemaker.mjs';
 import { Dice } from './dice.mjs';
 import { GENERATORS, generate } from './generators.mjs';
 import { OUTPUTS, Sides } from './sides.mjs';
@@ -25,10 +26,7 @@ const { values } = parseArgs({
   options: {
     ref: { type: 'string' },
     generators: { type: 'string', default: Object.keys(GENERATORS).join(',') },
-    inputs: {
-      type: 'string',
-      default: join(process.env.METRONOME_CONFORMANCE ?? at('.conformance', 'cts', 'scheduler'), 'xml'),
-    },
+    inputs: { type: 'string' },
     bundles: { type: 'boolean', default: false },
     count: { type: 'string', default: '100' },
     seed: { type: 'string', default: '1' },
@@ -40,6 +38,7 @@ if (values.ref === undefined) {
   console.error('usage: npm run compare -- --ref /path/to/crm_simulate [--generators A,B] [--count N] [--seed S]');
   process.exit(1);
 }
+values.inputs ??= join(schedulerCases(), 'xml');
 
 const load = (path) => import(resolve(values.js, path));
 const { serializePretty } = await load('cib/xml/serialize.js');

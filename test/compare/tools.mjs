@@ -18,6 +18,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { at } from '../../build/bootstrap.mjs';
+import { schedulerCases } from '../../build/pacemaker.mjs';
 import { Dice } from './dice.mjs';
 import { MAKERS } from './lines/generate.mjs';
 import { namesOf } from './lines/names.mjs';
@@ -27,10 +28,7 @@ const { values } = parseArgs({
     ref: { type: 'string' },
     ours: { type: 'string', default: at('dist', 'bin') },
     tools: { type: 'string', default: Object.keys(MAKERS).join(',') },
-    inputs: {
-      type: 'string',
-      default: join(process.env.METRONOME_CONFORMANCE ?? at('.conformance', 'cts', 'scheduler'), 'xml'),
-    },
+    inputs: { type: 'string' },
     bundles: { type: 'boolean', default: false },
     count: { type: 'string', default: '200' },
     seed: { type: 'string', default: '1' },
@@ -42,6 +40,7 @@ if (values.ref === undefined) {
   console.error('usage: npm run compare-tools -- --ref DIR [--tools A,B] [--count N] [--seed S] [--verbose]');
   process.exit(1);
 }
+values.inputs ??= join(schedulerCases(), 'xml');
 
 const { parseXml } = await import(resolve(values.js, 'cib/xml/parse.js'));
 const temporary = mkdtempSync(join(tmpdir(), 'metronome-tools-'));

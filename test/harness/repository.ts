@@ -12,6 +12,6 @@ export function repository(from: string): string {
   }
 }
 
-/** Where Pacemaker's scheduler cases are, if they are anywhere. `npm run scheduler-cases` fetches them. */
-export const CONFORMANCE =
-  process.env['METRONOME_CONFORMANCE'] ?? join(repository(import.meta.dirname), '.conformance', 'cts', 'scheduler');
+/** The directory of Pacemaker's scheduler cases. `.ci/run` sets the variable; without it, `npm test` stays quick. */
+export const CONFORMANCE = process.env['METRONOME_CONFORMANCE'] || undefined;
+export const NEEDS_CASES = "needs Pacemaker's cases: export METRONOME_CONFORMANCE=$(npm run -s scheduler-cases)";

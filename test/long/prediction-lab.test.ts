@@ -2,7 +2,7 @@
  * Runs random scenarios by prediction and on real daemons. Every fourth seed takes one of Pacemaker's scheduler inputs,
  * and the others a generated configuration. The comparison ends where the engines have chosen different nodes.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
@@ -15,7 +15,7 @@ import { defaultVotes, type QuorumVotes, totalVotes } from '../../lib/corosync/v
 import { planCopy } from '../../lib/lab/copy/plan.js';
 import { observeScenario } from '../../lib/lab/scenarios/run.js';
 import { advance, firstBranch } from '../../lib/scenarios/branches.js';
-import { CONFORMANCE, repository } from '../harness/repository.js';
+import { CONFORMANCE, NEEDS_CASES, repository } from '../harness/repository.js';
 import { baselineOf } from '../lib/prediction/baseline.js';
 import { clusterOf } from '../lib/scenarios/cluster.js';
 import { Random } from '../simulator/random.js';
@@ -24,7 +24,7 @@ import { compare } from './prediction/harms.js';
 import { drawLayout } from './prediction/layouts.js';
 import { drawSteps } from './prediction/scenarios.js';
 
-const INPUTS = join(CONFORMANCE, 'xml');
+const INPUTS = join(CONFORMANCE ?? '', 'xml');
 const MAX_NODES = 5;
 const MAX_PRIMITIVES = 40;
 const NOW = Date.UTC(2026, 0, 1);
@@ -131,7 +131,7 @@ async function playSeed(t: Test, seed: number): Promise<void> {
 
 t.jobs = Number(process.env['LABS'] ?? 2);
 const seeds = Array.from({ length: seedsOr(40) }, (_, at) => FIRST_SEED + at);
-const skipOf = (seed: number) => seed % 4 === 0 && !existsSync(INPUTS) && "needs Pacemaker's scheduler inputs";
+const skipOf = (seed: number) => seed % 4 === 0 && !CONFORMANCE && NEEDS_CASES;
 await Promise.all(
   seeds.map((seed) =>
     t.test(`SEED=${seed}`, { skip: skipOf(seed), timeout: 0, buffered: true }, (t) => playSeed(t, seed)),

@@ -17,6 +17,7 @@ import { interruptionsUntilProbed } from '../../lib/editing/impact/probes.js';
 import { USUAL_AGENTS } from '../../lib/prediction/engine/agent-model.js';
 import { reactionTo, wholeTransition } from '../../lib/prediction/engine/change.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
+import { NEEDS_CASES } from '../harness/repository.js';
 import { findSuite } from '../lib/scheduler/cases.js';
 
 /** For the cases that do not say when they were calculated. */
@@ -27,7 +28,7 @@ const MAX_ROUNDS = 5;
 const MISCONFIGURED = 'force-anon-clone-max';
 
 const suite = findSuite();
-const skip = suite === undefined && 'needs `npm run scheduler-cases`';
+const skip = suite === undefined && NEEDS_CASES;
 t.setTimeout(TIMEOUT_MS);
 
 /**

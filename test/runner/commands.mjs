@@ -30,7 +30,7 @@ export async function commandCoverage() {
 
 const RUNS_COMMANDS =
   /^(?:integration\/)?(?:docs|lib\/(?:editing|health|history|hosts|lab|setup)|shell|tools|exercises|web)\//;
-/** CI skips these too, so no command may depend on them. */
+/** These run only if the cases are available, so no command may depend on them. */
 const LACKS_FETCHED_DATA = /scheduler-cases/;
 
 /**

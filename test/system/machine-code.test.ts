@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import t from 'tap';
-import { CONFORMANCE, repository } from '../harness/repository.js';
+import { NEEDS_CASES, repository } from '../harness/repository.js';
 import { findSuite } from '../lib/scheduler/cases.js';
 import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
 
@@ -16,8 +16,7 @@ t.test('machine code', { timeout: 0, skip: !existsSync(BUN) && 'Bun is missing' 
   const entry = join(ROOT, 'test', 'harness', 'machine-code.ts');
   const options = JSON.stringify({ outfile, entry, aot: true, identity: { id: 'test', commit: 'test' } });
   const run = (program: string, ...args: string[]): string[] => {
-    const env = { ...process.env, METRONOME_CONFORMANCE: CONFORMANCE };
-    const { status, stdout, stderr } = spawnSync(program, args, { env, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync(program, args, { encoding: 'utf8' });
     if (status !== 0) throw new Error(`${args.join(' ')} exited with ${status}:\n${stdout.slice(-200)}${stderr}`);
     return stdout.split('\n').filter(Boolean);
   };
@@ -29,7 +28,7 @@ t.test('machine code', { timeout: 0, skip: !existsSync(BUN) && 'Bun is missing' 
   });
 
   const suite = findSuite();
-  await t.test("Pacemaker's scheduler cases", { skip: !suite && 'needs `npm run scheduler-cases`' }, async (t) => {
+  await t.test("Pacemaker's scheduler cases", { skip: !suite && NEEDS_CASES }, async (t) => {
     const known = readFileSync(join(ROOT, 'test/lib/scheduler/known-failures.txt'), 'utf8').split('\n');
     const results = suite?.names.map((name) => `${known.includes(name) ? 'failed' : 'passed'} ${name}`);
     t.same(run(outfile, 'cases'), results);

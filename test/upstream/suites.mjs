@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { at } from '../../build/bootstrap.mjs';
+import { PACEMAKER_COMMIT } from '../../build/pacemaker.mjs';
 
 /**
  * @typedef {{ repository: string, commit: string, paths: string[] }} Source
@@ -18,15 +19,13 @@ import { at } from '../../build/bootstrap.mjs';
 const UPSTREAM = 'https://github.com/ClusterLabs';
 const CLONES = resolve(process.env.METRONOME_UPSTREAM || at('.upstream'));
 const COMMON_PACKAGES = ['git', 'iproute2', 'python3', 'pacemaker-resource-agents', 'resource-agents'];
-/** The same as in build/scheduler-cases.mjs. */
-const PACEMAKER_COMMIT = '0a519a6e6b1663bb655b3f81afffff70529c50c4';
 
 /** @type {Suite[]} */
 export const SUITES = [
   {
     name: 'cts-cli',
     driver: 'cts_cli.py',
-    size: 777,
+    size: 778,
     sources: [
       {
         repository: 'pacemaker',

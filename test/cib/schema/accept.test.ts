@@ -4,6 +4,7 @@ import { loadLibxml } from '../../../cib/schema/libxml.js';
 import { exists } from '../../../cib/schema/rng.js';
 import { VERSIONS, versionOf } from '../../../cib/schema/versions.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { NEEDS_CASES } from '../../harness/repository.js';
 import { conformanceCibs } from '../conformance.js';
 import { cibText } from './example.js';
 import { FEATURES } from './features.js';
@@ -44,7 +45,7 @@ t.test('fast validation rejects borderline values, and libxml2 decides', async (
 });
 
 const samples = conformanceCibs();
-t.test('CIBs of real clusters', { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) => {
+t.test('CIBs of real clusters', { skip: samples.length === 0 && NEEDS_CASES }, async (t) => {
   const slow: string[] = [];
   const libxml = new Map(
     await Promise.all(VERSIONS.map(async (version) => [version, await loadLibxml(version)] as const)),

@@ -4,6 +4,7 @@ import { exists } from '../../../cib/schema/rng.js';
 import { loadValidator, validateConfigured } from '../../../cib/schema/validate.js';
 import { VERSIONS } from '../../../cib/schema/versions.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { NEEDS_CASES } from '../../harness/repository.js';
 import { conformanceCibs } from '../conformance.js';
 import { cibText } from './example.js';
 import { FEATURES } from './features.js';
@@ -98,7 +99,7 @@ t.test('text and unknown elements are reported', async (t) => {
 });
 
 const samples = conformanceCibs();
-t.test('CIBs of real clusters', { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) => {
+t.test('CIBs of real clusters', { skip: samples.length === 0 && NEEDS_CASES }, async (t) => {
   const invalid: string[] = [];
   for (const { name, text } of samples) {
     if ((await validateConfigured(parseXml(text))).length > 0) invalid.push(name);

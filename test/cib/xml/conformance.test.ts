@@ -4,6 +4,7 @@ import t from 'tap';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { NEEDS_CASES } from '../../harness/repository.js';
 import { conformanceCibs } from '../conformance.js';
 
 /** Name, attributes in order and children of a node; white space between elements is nothing. */
@@ -25,7 +26,7 @@ function theirs(node: DomElement): Shape {
 }
 
 const samples = conformanceCibs();
-const skip = samples.length === 0 && 'needs `npm run scheduler-cases`';
+const skip = samples.length === 0 && NEEDS_CASES;
 
 t.test('real CIBs keep everything through parsing and printing', { skip }, async (t) => {
   const judge = new DOMParser();

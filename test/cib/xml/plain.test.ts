@@ -5,6 +5,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { DEFAULT_LIMITS, parseAny } from '../../../cib/xml/parse.js';
 import { parsePlain } from '../../../cib/xml/plain.js';
 import { fc } from '../../harness/property.js';
+import { NEEDS_CASES } from '../../harness/repository.js';
 import { scaled } from '../../harness/scale.js';
 import { conformanceCibs } from '../conformance.js';
 
@@ -130,7 +131,7 @@ t.test('the fast and the full parser agree', async () => {
 });
 
 const corpus = conformanceCibs();
-t.test('real CIBs', { skip: corpus.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) => {
+t.test('real CIBs', { skip: corpus.length === 0 && NEEDS_CASES }, async (t) => {
   let plain = 0;
   for (const { name, text } of corpus) {
     const tree = parsePlain(text, 256);

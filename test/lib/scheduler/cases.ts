@@ -34,8 +34,8 @@ const UNUSED = ['bundle-interleave-down', 'bundle-order-partial'];
 
 /** The suite, if it is there. */
 export function findSuite(): Suite | undefined {
+  if (!CONFORMANCE) return undefined;
   const results = join(CONFORMANCE, 'summary');
-  if (!existsSync(results)) return undefined;
   // The directory also contains a build file.
   const files = readdirSync(results).filter((file) => file.endsWith('.summary'));
   const names = files.map((file) => basename(file, '.summary')).filter((name) => !UNUSED.includes(name));

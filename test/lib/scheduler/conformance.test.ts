@@ -5,12 +5,12 @@ import { fileURLToPath } from 'node:url';
 import t from 'tap';
 import { setLocalZone } from '../../../cib/time/local.js';
 import { parsePosixZone } from '../../../cib/time/zone.js';
-import { repository } from '../../harness/repository.js';
+import { NEEDS_CASES, repository } from '../../harness/repository.js';
 import { comparable, expected, findSuite, OUTPUTS, produced } from './cases.js';
 
 const root = repository(dirname(fileURLToPath(import.meta.url)));
 const suite = findSuite();
-const skip = suite === undefined && 'needs `npm run scheduler-cases`';
+const skip = suite === undefined && NEEDS_CASES;
 
 // Allows for a busy machine.
 const timeout = 300_000;

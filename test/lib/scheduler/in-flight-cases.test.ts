@@ -27,6 +27,7 @@ import { stallOf } from '../../../lib/scheduler/graph/stall.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
 import { SimulatedCluster } from '../../../lib/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../../lib/simulation/transition.js';
+import { NEEDS_CASES } from '../../harness/repository.js';
 import { findSuite } from './cases.js';
 import { Precedence, topOf } from './precedence.js';
 
@@ -51,7 +52,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
 };
 
 const suite = findSuite();
-const skip = suite === undefined && 'needs `npm run scheduler-cases`';
+const skip = suite === undefined && NEEDS_CASES;
 t.setTimeout(TIMEOUT_MS);
 
 const plainId = (resource: Resource | undefined): string => (resource ? printableId(resource) : '');

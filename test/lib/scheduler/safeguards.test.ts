@@ -13,7 +13,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { graphKey } from '../../../lib/scheduler/graph/key.js';
 import { stallOf } from '../../../lib/scheduler/graph/stall.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
-import { repository } from '../../harness/repository.js';
+import { NEEDS_CASES, repository } from '../../harness/repository.js';
 import { findSuite } from './cases.js';
 
 const GOLDEN = join(repository(process.cwd()), 'test', 'golden', 'safeguards.txt');
@@ -22,7 +22,7 @@ const DEFAULT_TIME_MS = Date.UTC(2026, 0, 1);
 const TIMEOUT_MS = 300_000;
 
 const suite = findSuite();
-const skip = suite === undefined && 'needs `npm run scheduler-cases`';
+const skip = suite === undefined && NEEDS_CASES;
 t.setTimeout(TIMEOUT_MS);
 
 const nameOf = (action: Action): string => [graphKey(action), action.node?.name].filter(Boolean).join(' on ');

@@ -2,6 +2,7 @@
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { conformanceCibs } from '../../cib/conformance.js';
+import { NEEDS_CASES } from '../../harness/repository.js';
 import { bench } from '../harness.js';
 import { commandOf, type Placed, problemsOf } from './validate.js';
 
@@ -15,7 +16,7 @@ const linesFor = (id: string | undefined): string[] => [
   'status full',
   'verify scores',
   'configure show',
-  'configure ptest scores utilization',
+  'configure simulate scores utilization',
   'node show',
   'resource status',
   'resource operations',
@@ -39,6 +40,6 @@ for (const { name, text } of samples) {
   });
 }
 
-t.test('the conformance CIBs exist', { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) =>
+t.test('the conformance CIBs exist', { skip: samples.length === 0 && NEEDS_CASES }, async (t) =>
   t.ok(samples.length > 10),
 );

@@ -5,6 +5,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { formatText } from '../../../shell/source/format.js';
 import { showAll } from '../../../shell/syntax/printer.js';
 import { conformanceCibs } from '../../cib/conformance.js';
+import { NEEDS_CASES } from '../../harness/repository.js';
 import { bench } from '../harness.js';
 
 const WRITTEN = `
@@ -71,18 +72,14 @@ t.test('fmt rewrites the files that it can parse, and keeps their mode', async (
 
 const cibs = conformanceCibs();
 
-t.test(
-  "upstream's configurations get the layout of show",
-  { skip: cibs.length === 0 && 'needs `npm run scheduler-cases`' },
-  async (t) => {
-    const differing = cibs.filter(({ text }) => {
-      // `show` has crmsh's double space there.
-      const shown = showAll(parseXml(text)).replaceAll('operations  $', 'operations $');
-      return formatText(shown.replaceAll(' \\\n\t', '  ')) !== shown || formatText(shown) !== shown;
-    });
-    t.same(
-      differing.map(({ name }) => name),
-      [],
-    );
-  },
-);
+t.test("upstream's configurations get the layout of show", { skip: cibs.length === 0 && NEEDS_CASES }, async (t) => {
+  const differing = cibs.filter(({ text }) => {
+    // `show` has crmsh's double space there.
+    const shown = showAll(parseXml(text)).replaceAll('operations  $', 'operations $');
+    return formatText(shown.replaceAll(' \\\n\t', '  ')) !== shown || formatText(shown) !== shown;
+  });
+  t.same(
+    differing.map(({ name }) => name),
+    [],
+  );
+});

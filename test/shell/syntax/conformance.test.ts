@@ -11,6 +11,7 @@ import { showAll } from '../../../shell/syntax/printer.js';
 import { readText } from '../../../shell/syntax/read.js';
 import { sameMeaning } from '../../../shell/syntax/sameness.js';
 import { conformanceCibs } from '../../cib/conformance.js';
+import { NEEDS_CASES } from '../../harness/repository.js';
 
 const samples = conformanceCibs();
 
@@ -18,31 +19,27 @@ const samples = conformanceCibs();
 const hasComment = (element: ReturnType<typeof parseXml>): boolean =>
   [...element.walk()].some(({ children }) => children.some(({ kind }) => kind === 'comment'));
 
-t.test(
-  'what show prints reads back as what was there',
-  { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' },
-  async (t) => {
-    for (const { name, text } of samples) {
-      const cib = parseXml(text);
-      const workspace = new Workspace(cib);
-      update(workspace, readText(showAll(cib), parseContextFor(workspace)), workspace.objects, () => {});
-      const after = new Map(
-        objectsOf(normalized(workspace.cib)).map((object) => [`${object.kind.name} ${object.id}`, object]),
-      );
-      const before = objectsOf(normalized(cib));
-      const lost = before.filter(({ kind, id, element }) => {
-        const found = after.get(`${kind.name} ${id}`);
-        return !found || !(sameMeaning(element, found.element, (child) => child) || hasComment(element));
-      });
-      t.same(
-        lost.map(({ id }) => id),
-        [],
-        name,
-      );
-      t.equal(after.size, new Set(before.map(({ kind, id }) => `${kind.name} ${id}`)).size, `${name}: as many objects`);
-    }
-  },
-);
+t.test('what show prints reads back as what was there', { skip: samples.length === 0 && NEEDS_CASES }, async (t) => {
+  for (const { name, text } of samples) {
+    const cib = parseXml(text);
+    const workspace = new Workspace(cib);
+    update(workspace, readText(showAll(cib), parseContextFor(workspace)), workspace.objects, () => {});
+    const after = new Map(
+      objectsOf(normalized(workspace.cib)).map((object) => [`${object.kind.name} ${object.id}`, object]),
+    );
+    const before = objectsOf(normalized(cib));
+    const lost = before.filter(({ kind, id, element }) => {
+      const found = after.get(`${kind.name} ${id}`);
+      return !found || !(sameMeaning(element, found.element, (child) => child) || hasComment(element));
+    });
+    t.same(
+      lost.map(({ id }) => id),
+      [],
+      name,
+    );
+    t.equal(after.size, new Set(before.map(({ kind, id }) => `${kind.name} ${id}`)).size, `${name}: as many objects`);
+  }
+});
 
 /** Ids that a command leaves out are made anew, and a comment is one line. */
 function withoutMadeIds(object: Element, referred: ReadonlySet<string | undefined>): Element {
@@ -77,7 +74,7 @@ const MADE = new Set([
 
 t.test(
   'what show prints makes the same configuration of an empty one',
-  { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' },
+  { skip: samples.length === 0 && NEEDS_CASES },
   async (t) => {
     for (const { name, text } of samples) {
       const cib = parseXml(text);
@@ -111,7 +108,7 @@ t.test(
   },
 );
 
-t.test('show leaves the CIB alone', { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' }, async (t) => {
+t.test('show leaves the CIB alone', { skip: samples.length === 0 && NEEDS_CASES }, async (t) => {
   for (const { name, text } of samples.slice(0, 50)) {
     const cib = parseXml(text);
     const copy = cib.clone();

@@ -10,6 +10,7 @@ import { parseXml } from '../../../../cib/xml/parse.js';
 import { serialize } from '../../../../cib/xml/serialize.js';
 import { conformanceCibs } from '../../../cib/conformance.js';
 import { fc } from '../../../harness/property.js';
+import { NEEDS_CASES } from '../../../harness/repository.js';
 
 const cib = (schema?: string): Element => new Element('cib', schema === undefined ? {} : { 'validate-with': schema });
 
@@ -224,15 +225,11 @@ t.test('the input tree is never modified', async (t) => {
 });
 
 const samples = conformanceCibs().filter((_, i) => i % 20 === 0);
-t.test(
-  'CIBs of real clusters reach the latest schema',
-  { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' },
-  async (t) => {
-    for (const { name, text } of samples) {
-      const { root, from, to, failure } = await upgrade(parseXml(text));
-      t.equal(to, from === 'none' ? 'none' : 'pacemaker-4.0', name);
-      t.equal(failure, undefined, name);
-      t.equal((await upgrade(root)).root, root, `${name}: nothing is left to do`);
-    }
-  },
-);
+t.test('CIBs of real clusters reach the latest schema', { skip: samples.length === 0 && NEEDS_CASES }, async (t) => {
+  for (const { name, text } of samples) {
+    const { root, from, to, failure } = await upgrade(parseXml(text));
+    t.equal(to, from === 'none' ? 'none' : 'pacemaker-4.0', name);
+    t.equal(failure, undefined, name);
+    t.equal((await upgrade(root)).root, root, `${name}: nothing is left to do`);
+  }
+});

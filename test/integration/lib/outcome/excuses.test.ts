@@ -1,5 +1,5 @@
 /** On Pacemaker's scheduler cases: what a stop, demotion or standby takes down is no outage, and what a ban does is one. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
@@ -13,9 +13,9 @@ import { demandsMetBy } from '../../../../lib/services/demands.js';
 import { unmet } from '../../../../lib/services/unmet.js';
 import { SimulatedCluster } from '../../../../lib/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../../../lib/simulation/transition.js';
-import { CONFORMANCE } from '../../../harness/repository.js';
+import { CONFORMANCE, NEEDS_CASES } from '../../../harness/repository.js';
 
-const INPUTS = join(CONFORMANCE, 'xml');
+const INPUTS = join(CONFORMANCE ?? '', 'xml');
 const NOW = 1.8e12;
 const MAX_BYTES = 30_000;
 const MAX_SERVICES = 4;
@@ -72,7 +72,7 @@ const banned = (id: string) => (configuration: Element) => {
   configuration.child('constraints')?.append(parseXml(`<rsc_location id="test" rsc="${id}">${rule}</rsc_location>`));
 };
 
-t.test('outages', { skip: !existsSync(INPUTS) && 'needs `npm run scheduler-cases`' }, async (t) => {
+t.test('outages', { skip: !CONFORMANCE && NEEDS_CASES }, async (t) => {
   const blamed: string[] = [];
   const excused: string[] = [];
   let bans = 0;

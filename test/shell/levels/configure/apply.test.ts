@@ -9,6 +9,7 @@ import { parseContextFor } from '../../../../shell/syntax/context.js';
 import { showAll } from '../../../../shell/syntax/printer.js';
 import { readText } from '../../../../shell/syntax/read.js';
 import { conformanceCibs } from '../../../cib/conformance.js';
+import { NEEDS_CASES } from '../../../harness/repository.js';
 import { bench } from '../../harness.js';
 
 const WANTED = `primitive vip IPaddr2 params ip=10.0.0.9 op monitor interval=10s timeout=20s
@@ -91,7 +92,7 @@ t.test('a plan fails if apply would refuse it', async (t) => {
 const samples = conformanceCibs();
 t.test(
   'what show prints changes nothing when it is applied',
-  { skip: samples.length === 0 && 'needs `npm run scheduler-cases`' },
+  { skip: samples.length === 0 && NEEDS_CASES },
   async (t) => {
     for (const { name, text } of samples) {
       // Comments stand for themselves in crm syntax, before what they were in.
