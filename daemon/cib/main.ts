@@ -4,6 +4,7 @@ import { SecretFiles } from '../../lib/agents/secret-files.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { openMembership } from '../../lib/clients/membership/open.js';
 import { connectWithRetry } from '../../lib/clients/retry.js';
+import { encryptionOf, runningTotem } from '../../lib/corosync/encryption.js';
 import { ownName, systemAccounts } from '../../lib/os/accounts.js';
 import { lockDirectory } from '../../lib/os/fs/directory-lock.js';
 import { systemFiles } from '../../lib/os/fs/files.js';
@@ -46,11 +47,8 @@ async function findCluster(env: NodeJS.ProcessEnv): Promise<Membership | undefin
 
 const runsNode = (env: NodeJS.ProcessEnv): boolean => isLaunched(env) || isLab(env) || Boolean(env['PCMK_secrets_dir']);
 
-/** A lab's messages do not leave its host. */
-const isPrivate = async (cluster: Membership): Promise<boolean> =>
-  cluster.isAlwaysPrivate === true ||
-  process.env['METRONOME_LAB'] !== undefined ||
-  ((await cluster.value('totem.crypto_cipher')) ?? 'none') !== 'none';
+const isEncrypted = async (cluster: Membership): Promise<boolean> =>
+  encryptionOf(await runningTotem((key) => cluster.value(key))).hasCipher;
 
 async function runRollback(socket: string): Promise<void> {
   const { startDaemon } = await import('../../lib/os/processes/subdaemon.js');
@@ -99,7 +97,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
       pause: yieldToEventLoop,
       runRollback: () => runRollback(socket),
       secretDirectory: runsNode(process.env) ? SecretFiles.of(process.env) : undefined,
-      isUnencrypted: cluster !== undefined && !(await isPrivate(cluster)),
+      isEncrypted: cluster && !cluster.isAlwaysPrivate ? () => isEncrypted(cluster) : undefined,
       openOrdering: cluster
         ? clusterOrdering(cluster, process.pid, log, lost, enforcingAgreements(cluster, log))
         : aloneOrdering(self, process.pid, log),

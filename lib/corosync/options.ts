@@ -1,6 +1,7 @@
 /** The valid option values, according to corosync.conf(5), votequorum(5) and corosync-qdevice(8). */
 import { CibError } from '../../cib/result/error.js';
 import type { Pair, Section } from './document.js';
+import { CIPHERS, HASHES } from './encryption.js';
 
 /** @returns the error, or undefined for a valid value */
 type Check = (value: string) => string | undefined;
@@ -44,8 +45,8 @@ const SECTIONS: Readonly<Record<string, Readonly<Record<string, Check>>>> = {
     transport: oneOf('knet', 'udpu', 'udp'),
     ip_version: oneOf('ipv4', 'ipv6', 'ipv4-6', 'ipv6-4'),
     crypto_model: oneOf('nss', 'openssl', 'gcrypt'),
-    crypto_cipher: oneOf('none', 'aes256', 'aes192', 'aes128'),
-    crypto_hash: oneOf('none', 'md5', 'sha1', 'sha256', 'sha384', 'sha512'),
+    crypto_cipher: oneOf('none', ...CIPHERS),
+    crypto_hash: oneOf('none', ...HASHES),
     secauth: onOff,
     link_mode: oneOf('passive', 'active', 'rr'),
     clear_node_high_bit: yesNo,

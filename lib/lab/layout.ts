@@ -247,14 +247,14 @@ export class LabLayout {
   }
 }
 
-/** The initial corosync.conf. The caller adds the nodes and the port. */
+/** The initial corosync.conf. The caller adds the nodes and the port. The embedded engine always uses encrypted UDP. */
 export const corosyncConf = ({ netns, engine }: LabKind): string => `totem {
     version: 2
     cluster_name: lab
-    transport: udpu
+    ${engine === 'corosync' ? 'transport: knet\n    secauth: on' : 'transport: udpu'}
     token: ${TOKEN_MS}
 ${netns ? '' : '    interface {\n        linknumber: 0\n    }\n'}}
-${engine === 'corosync' ? '\nsystem {\n    sched_rr: no\n}\n' : ''}
+${engine === 'corosync' ? '\nsystem {\n    sched_rr: no\n    allow_knet_handle_fallback: yes\n}\n' : ''}
 nodelist {
 }
 

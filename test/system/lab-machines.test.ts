@@ -71,6 +71,22 @@ t.test('an address moves with its website, from a node that was fenced', { skip 
 const noCorosync = skip || (!existsSync('/usr/sbin/corosync') && 'needs corosync');
 t.test('so it does on a real Corosync', { skip: noCorosync }, (t) => moveWebsite(t, 'corosync'));
 
+t.test('a secret is set only while Corosync encrypts', { skip: noCorosync }, async (t) => {
+  const { directory, lab, onNode1 } = labFor(t);
+  await lab('up', '1', '--engine', 'corosync');
+  t.match(await onNode1('corosync-cfgtool', '-s'), 'transport knet');
+  const file = join(directory, 'corosync.conf');
+  const original = readFileSync(file, 'utf8');
+  const setAfterReload = async (settings: string): Promise<string> => {
+    writeFileSync(file, original.replace('secauth: on', settings));
+    await onNode1('corosync-cfgtool', '-R');
+    return onNode1('cibsecret', '--no-cib', 'set', 'db', 'password', 'value');
+  };
+  await t.resolves(setAfterReload('secauth: on'));
+  await t.rejects(setAfterReload('secauth: on\ncrypto_cipher: none'), /does not enable encryption/);
+  await t.resolves(setAfterReload('crypto_cipher: aes128\ncrypto_hash: sha256'));
+});
+
 t.test('nodes keep their configuration when they become machines, and back', { skip }, async (t) => {
   const { lab, onNode1 } = labFor(t);
   const kinds = [[], ['--netns'], ['--engine', 'embedded']];

@@ -10,8 +10,8 @@ import { Importer, type ImporterEffect, type Situation } from './importer.js';
 export interface SecretsHost {
   /** Absent for a daemon that does not run a node. It imports nothing, because it could not see the node's files. */
   readonly secretDirectory?: SecretDirectory | undefined;
-  /** Whether the cluster layer sends messages in clear text. */
-  readonly isUnencrypted?: boolean;
+  /** Asks whether the cluster layer encrypts. Absent if no message can cross a network in clear text. */
+  readonly isEncrypted?: (() => Promise<boolean>) | undefined;
   readonly log: Log;
   now(): number;
 }
@@ -27,6 +27,8 @@ export class SecretsDriver {
   private readonly importer = new Importer();
   private readonly copy: SecretCopy | undefined;
   private isStopping = false;
+  /** The cluster layer's last answer. */
+  private isEncrypted: boolean | undefined;
 
   constructor(
     private readonly host: SecretsHost,
@@ -38,15 +40,18 @@ export class SecretsDriver {
   }
 
   submit(job: Job): void {
-    const { situation } = this;
+    const submit = () => this.execute(this.importer.submit(job, this.situation));
     const isChange = job.request.secret?.step !== 'get' && job.request.secret?.step !== 'list';
-    if (isChange && !this.copy && !situation.hasSet)
+    if (isChange && !this.copy && !this.situation.hasSet)
       this.replica().refuse(job, new CibError('ENOTSUP', 'This CIB manager runs no node: set PCMK_secrets_dir for it'));
-    else this.execute(this.importer.submit(job, situation));
+    else if (isChange && this.host.isEncrypted) void this.askEncryption(submit);
+    else submit();
   }
 
   beginTerm(): void {
     this.importer.reset();
+    this.isEncrypted = undefined;
+    if (this.host.isEncrypted) void this.askEncryption(() => this.advance());
   }
 
   discard(files: WithoutSecrets): void {
@@ -74,6 +79,12 @@ export class SecretsDriver {
     await this.copy?.finish();
   }
 
+  /** A reload of corosync.conf can change the answer, so each change and each term asks again. */
+  private async askEncryption(proceed: () => void): Promise<void> {
+    this.isEncrypted = await this.host.isEncrypted?.().catch(() => false);
+    if (!this.isStopping) proceed();
+  }
+
   /** The set that a node starts with may be older than its files, until a round has confirmed it. */
   private follow(isOfRequest: boolean): void {
     const { document, ordering } = this.replica();
@@ -88,7 +99,7 @@ export class SecretsDriver {
     const { document, ordering } = this.replica();
     const { node, replicas, leads, hasQuorum } = ordering;
     const { host } = this;
-    const own = { node, now: host.now(), own: this.copy?.own, isEncrypted: !host.isUnencrypted };
+    const own = { node, now: host.now(), own: this.copy?.own, isEncrypted: !host.isEncrypted || this.isEncrypted };
     const hasSet = document.secrets !== undefined;
     return { ...own, cib: document.element, hasSet, replicas, leads, hasQuorum };
   }

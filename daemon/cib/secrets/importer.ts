@@ -16,7 +16,8 @@ export interface Situation {
   readonly replicas: Replicas | undefined;
   readonly leads: boolean;
   readonly hasQuorum: boolean;
-  readonly isEncrypted: boolean;
+  /** Undefined until the cluster layer has answered. */
+  readonly isEncrypted: boolean | undefined;
   /** The secrets in this node's files; undefined until they have been read. */
   readonly own: readonly StoredSecret[] | undefined;
 }
@@ -37,7 +38,7 @@ const OFFER_TIMEOUT_TICKS = 30;
 const RETRY_TICKS = 3;
 
 const UNENCRYPTED =
-  'Corosync does not encrypt, so the secrets would cross the network in clear text: set crypto_cipher, or use --force';
+  'corosync.conf does not enable encryption, so the secrets could cross the network in clear text: set `secauth: on` with knet, or use --force';
 
 const secretOf = ({ request }: Job): SecretRequest => request.secret as SecretRequest;
 
@@ -121,11 +122,14 @@ export class Importer {
 
   private offer(secrets: readonly StoredSecret[], situation: Situation): ImporterEffect[] {
     const isRequested = this.waiting.length > 0 || this.offers.size > 0;
-    if (!isRequested && (secrets.length === 0 || this.hasTried)) return [];
+    if (!isRequested && (secrets.length === 0 || this.hasTried || situation.isEncrypted === undefined)) return [];
     if (!isRequested && !situation.isEncrypted) {
       this.hasTried = true;
       return [
-        { kind: 'log', text: 'Not importing the secrets, because Corosync does not encrypt; see `cibsecret sync`' },
+        {
+          kind: 'log',
+          text: 'Not importing the secrets, because corosync.conf does not enable encryption; see `cibsecret sync`',
+        },
       ];
     }
     this.hasOffered = true;

@@ -56,7 +56,7 @@ export interface Membership {
   /** Called at each change of the view; not for the present one. */
   onView(listener: (view: MembershipView) => void): void;
   join(group: string, listener: GroupListener): Promise<Group>;
-  /** No message crosses a network in clear text, whatever `totem.crypto_cipher` says. */
+  /** No message crosses a network in clear text, whatever corosync.conf says. */
   readonly isAlwaysPrivate?: boolean;
   /** A value of the configuration map, such as `totem.cluster_name`. */
   value(key: string): Promise<string | undefined>;

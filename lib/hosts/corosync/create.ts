@@ -1,4 +1,5 @@
-import { parseDocument, type Section, valuesAt } from '../../corosync/document.js';
+import { parseDocument, type Section } from '../../corosync/document.js';
+import { encryptionOf, totemIn } from '../../corosync/encryption.js';
 import { defaultPort } from './port.js';
 
 /** The parameters of a new corosync.conf. */
@@ -15,9 +16,9 @@ export interface NewCluster {
 
 /** The deprecation warning for the configured transport; undefined for encrypted knet. */
 export function transportWarning(root: Section): string | undefined {
-  const [transport = 'knet'] = valuesAt(root, 'totem.transport');
-  const [cipher = 'none'] = valuesAt(root, 'totem.crypto_cipher');
-  if (transport === 'knet' && cipher !== 'none') return undefined;
+  const totem = totemIn(root);
+  if (encryptionOf(totem).hasCipher) return undefined;
+  const transport = totem('transport') ?? 'knet';
   const problem =
     transport === 'knet'
       ? 'Unencrypted knet is deprecated'

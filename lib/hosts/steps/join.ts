@@ -5,6 +5,7 @@ import { NODE_PATHS, type NodeAccess } from '../../clients/node/access.js';
 import { handleCertificate } from '../../clients/node/certificates.js';
 import { readSharedFiles } from '../../clients/node/shared-files.js';
 import { parseDocument, type Section, valuesAt } from '../../corosync/document.js';
+import { encryptionOf, totemIn } from '../../corosync/encryption.js';
 import { deviceUsesTls } from '../corosync/device.js';
 import type { Step } from '../driver.js';
 import { everywhere } from '../fanout.js';
@@ -42,10 +43,9 @@ export const wipeStep = (engine: HostEngine, nodes: readonly string[], fanout = 
   run: () => fanout(nodes, async (node) => reportBackup(engine, node, await engine.hosts.wipe(node, 'join'))),
 });
 
-function needsKeyFile(root: Section): boolean {
-  const values = (...names: string[]): string[] => names.flatMap((name) => valuesAt(root, `totem.${name}`));
-  const isEncrypted = values('crypto_hash', 'secauth').some((value) => !/^(none|off)$/.test(value));
-  return isEncrypted && values('key', 'keyfile').length === 0;
+export function needsKeyFile(root: Section): boolean {
+  const { hasCipher, hasHash } = encryptionOf(totemIn(root));
+  return (hasCipher || hasHash) && ['totem.key', 'totem.keyfile'].every((path) => valuesAt(root, path).length === 0);
 }
 
 /** The quorum device votes for the larger side of a split, so a new node can take quorum from the side that serves. */

@@ -1,5 +1,5 @@
 /** The corosync.conf of new clusters, and validation errors. */
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { pcs } from '../../harness/pcs.js';
@@ -26,6 +26,15 @@ t.test('the exported command recreates the cluster', async (t) => {
     .replace(/^pcs cluster /, '');
   t.equal((await run(words)).code, 0);
   t.equal(readFileSync(file, 'utf8'), written);
+});
+
+t.test('secauth counts as a cipher and a hash', async (t) => {
+  const update = async (options: string) => {
+    writeFileSync(file, 'totem {\n  version: 2\n  cluster_name: c\n  secauth: on\n}\n');
+    return run(`config update crypto ${options}`);
+  };
+  t.match(await update('cipher=aes128'), { code: 0 });
+  t.match(await update('hash=none'), { code: 1, stderr: /'hash' must be enabled as well/ });
 });
 
 /** The syntax of pcs 0.9, and its current equivalent. */

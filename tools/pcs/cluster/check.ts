@@ -24,7 +24,7 @@ export async function checkNewCluster(context: PcsContext, cluster: NewCluster):
   await checkNodes(context, cluster);
   const count = Math.max(0, ...nodes.map(({ addresses }) => addresses.length));
   if (['knet', 'udp', 'udpu'].includes(type)) {
-    checkTransport(reports, type, cluster, new Map(), false);
+    checkTransport(reports, type, cluster, () => undefined, false);
     if (type === 'knet') checkKnetLinks(context, links, count);
     else if (links[0]) checkUdpLink(reports, links[0]);
     if (links.length > count) {

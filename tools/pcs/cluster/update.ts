@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import type { Section } from '../../../lib/corosync/document.js';
+import { encryptionOf, type TotemValue, totemIn } from '../../../lib/corosync/encryption.js';
 import { ensureSections } from '../../../lib/hosts/corosync/edit.js';
 import type { PcsContext } from '../cli/context.js';
 import { argsAfter, byKeyword, pairs } from '../cli/words.js';
 import { prune, setOptions } from '../corosync/edit.js';
-import { cryptoOptions, optionOf, transportOf } from '../corosync/facts.js';
+import { optionOf, transportOf } from '../corosync/facts.js';
 import { editFile, readCorosync } from '../corosync/file.js';
 import { COMPRESSION, CRYPTO, checkGroup, KNET, TOTEM, UDP } from '../corosync/options.js';
 import { type ChangeRequirements, isAnyNodeBehind, saveCorosync } from '../corosync/save.js';
@@ -30,14 +31,14 @@ export function setTransportOptions(root: Section, { transport, compression, cry
 }
 
 /**
- * @param current the current crypto options
+ * @param current the `totem` options before the change
  * @param removable an empty value removes an option
  */
 export function checkTransport(
   reports: Reports,
   type: string,
   { transport, compression, crypto }: TransportOptions,
-  current: Options,
+  current: TotemValue,
   removable: boolean,
 ): void {
   if (type !== 'knet') {
@@ -51,8 +52,9 @@ export function checkTransport(
   checkGroup(reports, transport, KNET, { removable });
   checkGroup(reports, compression, COMPRESSION, { removable });
   checkGroup(reports, crypto, CRYPTO, { removable });
-  const isOn = (name: string): boolean => !['none', ''].includes(crypto.get(name) ?? current.get(name) ?? 'none');
-  if (isOn('cipher') && !isOn('hash')) {
+  const changed = prefixed(crypto, 'crypto_');
+  const { hasCipher, hasHash } = encryptionOf((option) => changed.get(option) ?? current(option));
+  if (hasCipher && !hasHash) {
     reports.error("If crypto option 'cipher' is enabled, crypto option 'hash' must be enabled as well");
   }
 }
@@ -75,7 +77,7 @@ export async function updateConfiguration(words: readonly string[], context: Pcs
   const groups = { transport: options('transport'), compression: options('compression'), crypto: options('crypto') };
   await editCorosync(context, (root) => {
     checkGroup(context.reports, totem, TOTEM, { removable: true });
-    checkTransport(context.reports, transportOf(root), groups, cryptoOptions(root), true);
+    checkTransport(context.reports, transportOf(root), groups, totemIn(root), true);
     context.reports.check();
     // Corosync reads these options only at startup.
     const stopped = ['ip_version', 'netmtu'].some(
