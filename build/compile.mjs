@@ -20,6 +20,7 @@ import { buildLibrary } from './library.mjs';
 import { writeLicences } from './package/licences.mjs';
 import { buildPage } from './page.mjs';
 import { step } from './progress.mjs';
+import { disableUnsafeVariables, requireReviewedVariables } from './runtime-variables.mjs';
 import { buildJs } from './typescript.mjs';
 
 /** Commands that are not in `tools/registry.ts`. */
@@ -57,55 +58,15 @@ METRONOME_ARGV0=${name} exec node "$here/../js/main.js" "$@"
 
 /** @param options see build/bun/compile.js */
 export function compileExecutable(bun, options) {
+  const runtime =
+    options.cross?.executablePath ?? execFileSync(bun, ['--print', 'process.execPath'], { encoding: 'utf8' }).trim();
+  requireReviewedVariables(readFileSync(runtime));
   run(bun, [at('build', 'bun', 'compile.js'), JSON.stringify(options)], { stdio: ['ignore', 'ignore', 2] });
-  disableUnsafeOptions(options.outfile);
-}
-
-/**
- * Variables that make Bun run code or write files before our code starts, as root under `sudo`. No option disables
- * them, so their names in the executable are patched to invalid ones.
- */
-const UNSAFE_RUNTIME_OPTIONS = [
-  'BUN_OPTIONS',
-  'BUN_BE_BUN',
-  'BUN_INSPECT',
-  'BUN_BYTECODE_DIGEST_OUT',
-  'BUN_BYTECODE_ORDER_OUT',
-  'BUN_BYTECODE_ORDER_NAMES_OUT',
-  'BUN_AOT_ORDER_OUT',
-  'BUN_TCC_OPTIONS',
-  'JSC_PROFILER_PATH',
-  // Options of the engine (`BUN_JSC_…`) that name code to load, or a place to write to
-  'functionOverrides',
-  'diskCachePath',
-  'aotImagePath',
-  'aotCountsPath',
-  'aotMapFilePath',
-  'samplingProfilerPath',
-  'dumpJITMemoryPath',
-  'dumpWasmSourceFileName',
-  'jitDumpDirectory',
-  'irDumpDirectory',
-  'sourceCodeDumpDirectory',
-  'textMarkersDirectory',
-  'ionGraphDirectory',
-  'useAOTPerfMap',
-];
-
-function disableUnsafeOptions(file) {
-  const content = readFileSync(file);
-  for (const name of UNSAFE_RUNTIME_OPTIONS) {
-    let found = 0;
-    for (let at = content.indexOf(name); at >= 0; at = content.indexOf(name, at + 1)) {
-      content[at] = '='.charCodeAt(0);
-      found++;
-    }
-    if (found === 0)
-      throw new Error(`${name} not found in the executable: check how this Bun version reads runtime options`);
-  }
-  // Create a new file, because the existing one may be running.
-  rmSync(file);
-  writeFileSync(file, content, { mode: 0o755 });
+  const content = readFileSync(options.outfile);
+  // An executable that cannot be patched must not remain.
+  rmSync(options.outfile);
+  disableUnsafeVariables(content);
+  writeFileSync(options.outfile, content, { mode: 0o755 });
 }
 
 /** The executable loads koffi's addon from its own directory (build/bun/native.js). */

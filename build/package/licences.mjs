@@ -1,5 +1,5 @@
 // @ts-check
-/** The licences of the runtime and the npm packages that the executable and its web page contain. */
+/** The licences and the list of the runtime and the npm packages that the executable and its web page contain. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { at } from '../bootstrap.mjs';
@@ -102,7 +102,8 @@ function directoryOf(name, importer) {
   return importer === '.' || existsSync(at(directory)) ? directory : directoryOf(name, dirname(importer));
 }
 
-export function npmLicences() {
+/** The directories of the bundled packages and of their dependencies. */
+function bundledDirectories() {
   const bundled = new Set(BUNDLED_PACKAGES.map((name) => directoryOf(name, '.')));
   for (const directory of bundled) {
     const { dependencies, optionalDependencies } = JSON.parse(readText(directory, 'package.json'));
@@ -112,7 +113,37 @@ export function npmLicences() {
       if (existsSync(at(found)) && !name.startsWith('@koromix/')) bundled.add(found);
     }
   }
-  return [...bundled].sort().map(noticeOf);
+  return [...bundled].sort();
+}
+
+export const npmLicences = () => bundledDirectories().map(noticeOf);
+
+/**
+ * @param {string} type
+ * @param {{ name: string, version: string, license: string }} manifest
+ */
+function componentOf(type, { name, version, license }) {
+  const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
+  return { type, 'bom-ref': purl, name, version, licenses: [{ license: { id: license } }], purl };
+}
+
+/** A software bill of materials in CycloneDX's format. It has no time or serial number, so that builds repeat. */
+export function billOfMaterials() {
+  const manifestOf = (/** @type {string} */ directory) => JSON.parse(readText(directory, 'package.json'));
+  const { name, version } = manifestOf('.');
+  const product = { type: 'application', name, version, licenses: [{ license: { id: EXECUTABLE_LICENCE } }] };
+  const components = [
+    componentOf('platform', manifestOf('node_modules/bun')),
+    ...bundledDirectories().map((directory) => componentOf('library', manifestOf(directory))),
+  ];
+  return {
+    bomFormat: 'CycloneDX',
+    specVersion: '1.6',
+    version: 1,
+    metadata: { component: product },
+    // npm can install one version in several directories.
+    components: [...new Map(components.map((component) => [component.purl, component])).values()],
+  };
 }
 
 function thirdPartyLicences() {
@@ -139,6 +170,7 @@ export const licenceEntries = (directory) =>
       .join('\n'),
     'GPL-2': readText('LICENSE'),
     'GPL-3': readNotice('GPL-3'),
+    'sbom.cdx.json': `${JSON.stringify(billOfMaterials(), undefined, 2)}\n`,
     'third-party-licences': thirdPartyLicences(),
   }).map(([name, content]) => ({ path: join(directory, name), content }));
 

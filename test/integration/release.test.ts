@@ -7,7 +7,8 @@ import { CHECKOUT, readPage } from '../harness/examples.js';
 
 const { releaseProblems } = await import(join(CHECKOUT, 'build/release/checks.mjs'));
 const { noticeProblems } = await import(join(CHECKOUT, 'build/package/bun-notices.mjs'));
-const { npmLicences } = await import(join(CHECKOUT, 'build/package/licences.mjs'));
+const { billOfMaterials, npmLicences } = await import(join(CHECKOUT, 'build/package/licences.mjs'));
+const { requireReviewedVariables, unreviewedVariables } = await import(join(CHECKOUT, 'build/runtime-variables.mjs'));
 const manifest = JSON.parse(readPage('package.json'));
 
 const log = (first: string, notes = '- A fix.') => `# Changelog\n\n## ${first}\n\n${notes}\n`;
@@ -75,4 +76,20 @@ t.test('packaging is refused if Bun does not match its notices', async (t) => {
   t.same(noticeProblems({ bun, libnew: '1' }), ['it has no notice for libnew']);
   t.same(noticeProblems({ bun }, '| A fork of [`libnew`](url) | MIT |'), ['it has no notice for libnew']);
   t.match(noticeProblems({ bun }, 'Another format').join(), /lists no libraries/);
+});
+
+t.test('the SBOM lists Bun and each bundled package once', async (t) => {
+  const purls: string[] = billOfMaterials().components.map(({ purl }: { purl: string }) => purl);
+  const noticed = npmLicences().map((text: string) => text.replace(/^=+\n(\S+) (\S+).*/s, 'pkg:npm/$1@$2'));
+  t.same(purls.map(decodeURIComponent), [`pkg:npm/bun@${manifest.devDependencies.bun}`, ...new Set(noticed)]);
+  t.ok(purls.some((purl) => purl.startsWith('pkg:npm/%40xmldom/xmldom@')));
+});
+
+t.test('the build refuses a variable of Bun that is not reviewed', async (t) => {
+  const known = 'BUN_OPTIONSHotReload\0BUN_PORTBUN_ENVprocess\0BUN_SHOW_BUN_STACKFRAMES\0BUN_JSC_useJIT\0';
+  t.same(unreviewedVariables(Buffer.from(known)), []);
+  for (const name of ['BUN_PRELOAD', 'BUN_PORT_FILE', 'BUN_PORTAL', 'BUN_INSTALL_HOOK', 'BUN_POR'])
+    for (const before of ['', 'BUN_ENV', 'OTHER'])
+      t.throws(() => requireReviewedVariables(Buffer.from(`${known}${before}${name}\0`)), new RegExp(`: ${name}$`));
+  t.throws(() => requireReviewedVariables(Buffer.from(known)), /BUN_BE_BUN .* not found in the executable/);
 });

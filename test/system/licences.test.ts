@@ -73,6 +73,13 @@ t.test('every package carries the licences of what its executable contains', { s
       [],
       unpack,
     );
+    const { components } = JSON.parse(read(root, directory, 'sbom.cdx.json'));
+    const listed = components.map(({ name, version }: Record<string, string>) => `${name} ${version}`);
+    t.same(
+      bundled.filter((text) => /^\S+ [\d.]+\S*$/.test(text) && !listed.includes(text)),
+      [],
+      'the SBOM',
+    );
     t.ok(read(root, directory, 'GPL-2') === read('LICENSE'), 'GPL-2');
     t.ok(read(root, directory, 'GPL-3') === standard('GPL-3'), 'GPL-3');
     t.match(read(root, directory, 'copyright'), /executable as a whole .* version 3 or any later/);
