@@ -4,14 +4,15 @@ import { isYesOrNo, yesOrNo } from './terminal/answers.js';
 
 /** Prompt for yes or no. --force and --no skip the prompt; without a terminal, the answer is no. */
 export async function askYesOrNo(session: Session, question: string): Promise<boolean> {
+  const subject = question.replace(/\?\s*$/, '');
   if (session.options.force) {
-    session.say('info', `${question} [YES]`);
+    session.say('info', `${subject} (y/N)? Y (--force)`);
     return true;
   }
   const { prompter } = session;
-  const text = `${question.replace(/\?\s*$/, '')} (y/n)? `;
+  const text = `${subject} (y/n)? `;
   if (session.options.no || !session.canAsk) {
-    if (session.answer) session.say('info', `${question} [NO]`);
+    if (session.answer) session.say('info', `${subject} (y/N)? N`);
     return false;
   }
   if (!prompter) return unlessInterrupted(session.console.ask?.(text) ?? Promise.resolve(false));

@@ -53,7 +53,7 @@ export const SUITES = [
     driver: 'crmsh_cases.py',
     size: 695,
     sources: [
-      { repository: 'crmsh', commit: '0c615a081ed5142b8e9fabc3fbe6ad51096df3d4', paths: ['scripts', 'test'] },
+      { repository: 'crmsh', commit: '7a8814c63122cb922abb319dff26e79a1f2b353f', paths: ['scripts', 'test'] },
       { repository: 'resource-agents', commit: 'bf01ad08baf1a9352eed88bd79df3c0b28c13fa9', paths: ['heartbeat/Delay'] },
     ],
     packages: ['bzip2', 'crmsh', 'fence-agents'],

@@ -106,8 +106,8 @@ export async function endMaintenance(
   const cib = base.clone();
   const ids = idsIn(cib);
   for (const owner of names.flatMap((name) => nodeNamed(cib, name) ?? [])) {
-    setAttribute(owner, KIND, ['maintenance', 'off'], ids, `nodes-${owner.id}`);
-    for (const text of await warningsOf({ owner, kind: KIND, name: 'maintenance', value: 'off' }))
+    setAttribute(owner, KIND, ['maintenance', 'false'], ids, `nodes-${owner.id}`);
+    for (const text of await warningsOf({ owner, kind: KIND, name: 'maintenance', value: 'false' }))
       remarks.push({ code: 'overridden', text });
   }
   return { cib };

@@ -212,9 +212,7 @@ export const UNTRACE = command({
     const ids = await selectedPrimitives(session, resources);
     const ok = await editPrimitives(session, ids, (editor, primitive) => disableTracing(editor, primitive, selector));
     if (!ok) return { failed: true };
-    return remarks(
-      ...ids.map((id) => `Stop tracing ${id}${selector.name === undefined ? '' : ` for operation ${selector.name}`}`),
-    );
+    return remarks(...ids.map((id) => `Stop tracing ${id}${selector.name === undefined ? '' : `:${selector.name}`}`));
   },
 });
 

@@ -17,7 +17,7 @@ t.test('node commands make the expected changes', async (t) => {
     ],
     ['node standby alpha reboot', 'standby', [['1', 'on']]],
     ['node maintenance beta', 'maintenance', [['2', 'true']]],
-    ['node ready beta', 'maintenance', [['2', 'off']]],
+    ['node ready beta', 'maintenance', [['2', 'false']]],
     ['node attribute alpha set rack 5', 'rack', [['1', '5']]],
     ['node attribute alpha delete rack', 'rack', []],
     ['node utilization beta set cpu 8', 'cpu', [['2', '8']]],
@@ -50,7 +50,7 @@ t.test('standby honours its lifetime, and online ends it', async (t) => {
 t.test('node maintenance replaces resource maintenance if the user agrees', async (t) => {
   const { run, saved, output } = clusterBench(t.testdir(), { options: { force: true } });
   await run('resource maintenance vip', 'node maintenance alpha');
-  t.match(output(), "INFO: 'maintenance' attribute already exists in vip. Remove it? [YES]");
+  t.match(output(), "INFO: 'maintenance' attribute already exists in vip. Remove it (y/N)? Y (--force)");
   t.same(attribute(saved(), 'maintenance'), [['1', 'true']]);
 });
 
@@ -103,7 +103,7 @@ t.test('maintenance and ready change several nodes at once, or none', async (t) 
   const { run, saved, output } = clusterBench(t.testdir());
   for (const [verb, value] of [
     ['maintenance', 'true'],
-    ['ready', 'off'],
+    ['ready', 'false'],
   ]) {
     const before = saved();
     t.notOk(await run(`node ${verb} alpha gamma`));

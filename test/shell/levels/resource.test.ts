@@ -57,7 +57,7 @@ t.test('opposite attributes do not stay together', async (t) => {
   await run('resource unmanage vip', 'resource maintenance vip');
   t.match(
     output(),
-    "INFO: 'maintenance' conflicts with 'is-managed' attribute. Remove 'is-managed' for resource vip? [YES]",
+    "INFO: 'maintenance' conflicts with 'is-managed' attribute. Remove 'is-managed' for resource vip (y/N)? Y (--force)",
   );
   t.same(meta(saved(), 'vip', 'is-managed'), []);
   t.same(meta(saved(), 'vip', 'maintenance'), ['true']);

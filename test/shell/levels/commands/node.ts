@@ -55,7 +55,7 @@ export const NODE_ROWS: LevelRows = {
         run: ['node maintenance beta', 'node ready beta'],
         prints: '',
         changes: [
-          '+ 2 <instance_attributes id="nodes-2"><nvpair id="nodes-2-maintenance" name="maintenance" value="off"/></instance_attributes>',
+          '+ 2 <instance_attributes id="nodes-2"><nvpair id="nodes-2-maintenance" name="maintenance" value="false"/></instance_attributes>',
         ],
       },
     ],
