@@ -57,7 +57,7 @@ export class Copy extends SimulatedCluster {
       if (element) overrideMeta(element, values);
   }
 
-  /** Ends a node's standby or maintenance mode. A node that runs no agent gets the attributes that agents have set on all the others. */
+  /** Ends a node's standby or maintenance mode. A node that runs no agent gets the attributes that it alone lacks. */
   release(node: Node, attribute?: 'standby' | 'maintenance'): void {
     const state = this.nodeState(node.name, node.id);
     if (attribute) this.setAttribute(state, attribute, 'false');
@@ -67,7 +67,11 @@ export class Copy extends SimulatedCluster {
     );
     const states = peers.map(({ name, id }) => this.nodeState(name, id));
     for (const [name, value] of peers[0]?.attributes ?? [])
-      if (!OWN_ATTRIBUTE.test(name) && states.every((each) => this.attribute(each, name) !== undefined))
+      if (
+        !(attribute && node.attributes.has(name)) &&
+        !OWN_ATTRIBUTE.test(name) &&
+        states.every((each) => this.attribute(each, name) !== undefined)
+      )
         this.setAttribute(state, name, value);
   }
 

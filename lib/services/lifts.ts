@@ -9,6 +9,7 @@ import { Role } from '../../cib/cluster/model/role.js';
 import { missingTickets } from '../../cib/cluster/placement/services.js';
 import { targetRole } from '../../cib/cluster/target-role.js';
 import { booleanValue, isTrue } from '../../cib/options/boolean.js';
+import { groupBy } from '../../cib/order/lists.js';
 import { isBan, UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
 import { sectionEntries } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
@@ -71,20 +72,38 @@ export function* waitsIn({ options, nodes, resources }: Cluster): Iterable<Lift>
 const namesNode = (location: Element): boolean =>
   location.has('node') || location.some((part) => part.get('attribute') === '#uname' && part.get('operation') === 'eq');
 
-const limitsOf = (clone: Resource | undefined): number[] =>
-  isClone(clone) ? [clone.cloneMax, clone.cloneNodeMax, clone.promotedMax, clone.promotedNodeMax] : [];
+/** The limits of a clone are meta attributes, and those of a bundle are attributes of its container. */
+function limitsOf(resource: Resource | undefined): Record<string, number> {
+  if (resource?.kind === 'bundle') {
+    const { replicaCount: replicas, replicasPerHost, promotedMax } = resource;
+    return { replicas, 'replicas-per-host': replicasPerHost, 'promoted-max': promotedMax };
+  }
+  if (!isClone(resource)) return {};
+  const { cloneMax, cloneNodeMax, promotedMax, promotedNodeMax } = resource;
+  return {
+    'clone-max': cloneMax,
+    'clone-node-max': cloneNodeMax,
+    'promoted-max': promotedMax,
+    'promoted-node-max': promotedNodeMax,
+  };
+}
 
 /** What has been asked for between two states: new waits, fewer instances, and fewer nodes for a clone. */
 export function* requestsSince(before: Cluster, after: Cluster): Iterable<Lift> {
   const earlier = new Set([...waitsIn(before)].map(({ text }) => text));
   for (const wait of waitsIn(after)) if (!earlier.has(wait.text)) yield wait;
-  for (const clone of after.resources) {
-    const former = limitsOf(before.resourcesById.get(clone.id));
-    if (!limitsOf(clone).some((limit, at) => limit < (former[at] ?? 0))) continue;
-    const names = ['clone-max', 'clone-node-max', 'promoted-max', 'promoted-node-max'];
-    const values = Object.fromEntries(names.map((name, at) => [name, String(former[at])]));
-    yield { text: `${clone.id} has fewer instances`, service: clone.id, apply: (copy) => copy.setMeta(clone, values) };
+  for (const resource of after.resources) {
+    const limits = limitsOf(resource);
+    const lowered = Object.entries(limitsOf(before.resourcesById.get(resource.id)))
+      .filter(([name, former]) => (limits[name] ?? former) < former)
+      .map(([name, former]) => [name, String(former)] as const);
+    const apply: Lift['apply'] = (copy) => {
+      if (resource.kind !== 'bundle') copy.setMeta(resource, Object.fromEntries(lowered));
+      else for (const [name, value] of lowered) copy.element(resource.id)?.child(resource.engine)?.set(name, value);
+    };
+    if (lowered.length > 0) yield { text: `${resource.id} has fewer instances`, service: resource.id, apply };
   }
+  const locations = groupBy([...before.locations, ...after.locations], ({ id, constraint = id }) => constraint);
   const [then, now] = [before, after].map(
     ({ cib }) => new Map(sectionEntries(cib, 'constraints', 'rsc_location').map((each) => [each.id, each])),
   ) as [Map<string | undefined, Element>, Map<string | undefined, Element>];
@@ -96,7 +115,9 @@ export function* requestsSince(before: Cluster, after: Cluster): Iterable<Lift> 
       copy.element(id)?.remove();
       if (former) copy.configured('constraints')?.append(former.clone());
     };
-    yield { text: `the constraint ${id} ${present ? 'exists' : 'is deleted'}`, isPartial: true, apply };
+    const text = `the constraint ${id} ${present ? 'exists' : 'is deleted'}`;
+    for (const { resource } of locations.get(id ?? '') ?? [])
+      yield { text, service: outermost(resource).id, isPartial: true, apply };
   }
 }
 

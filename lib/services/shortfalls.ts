@@ -46,7 +46,9 @@ export function shortfallsOf(
   const own = [...requests];
   const ending = [...waits];
   return [...groupBy(short, kindOf)].flatMap(([kind, same]) => {
-    const counts = ({ isPartial }: Lift): boolean => !isPartial || kind === 'partial';
+    const related = kind === 'partial' && servicesNeededBy(cluster, same);
+    const counts = ({ isPartial, service }: Lift): boolean =>
+      !isPartial || (related && (!service || related.has(service)));
     const excused = excusesOf(cluster, end, same, own.filter(counts), ending.filter(counts));
     return same.map((demand) => {
       const lifts = excused.get(demand) ?? [];
@@ -66,11 +68,11 @@ function excusesOf(
 ): Map<Demand, Lift[]> {
   const excused = new Map<Demand, Lift[]>();
   let open = demands;
-  const attempt = (candidates: readonly Lift[]): Cluster => {
+  const attempt = (candidates: readonly Lift[], isEligible = (_: Demand): boolean => true): Cluster => {
     const all = [...new Map(candidates.map((lift) => [lift.text, lift])).values()];
     if (all.length === 0 || open.length === 0) return end;
     const lifted = played(cluster, all);
-    const helped = open.filter((demand) => willRun(lifted, demand));
+    const helped = open.filter((demand) => isEligible(demand) && willRun(lifted, demand));
     const lifts = helped.length > 0 ? reduced(cluster, all, helped) : all;
     for (const demand of helped) excused.set(demand, lifts);
     open = open.filter((demand) => !excused.has(demand));
@@ -85,8 +87,12 @@ function excusesOf(
   const lifts = [...waits, ...requests].filter(({ service }) => service === undefined || services.has(service));
   const lifted = attempt(lifts);
   // The real result cannot show yet what an agent that waits too would set.
-  const isAgent = (each: Demand): boolean => !willRun(end, each) && !open.some(({ id }) => id === each.id);
-  if (open[0]?.isNew && demandsMetBy(lifted).some(isAgent)) attempt([...lifts, AGENTS]);
+  const isAgent = (each: Demand): boolean =>
+    !each.isPromoted && scheduledCount(end, each) === 0 && !open.some(({ id }) => id === each.id);
+  if (open[0]?.isNew && demandsMetBy(lifted).some(isAgent)) {
+    const unruled = played(cluster, [AGENTS]);
+    attempt([...lifts, AGENTS], (demand) => !willRun(unruled, demand));
+  }
   for (const time of open.length > 0 ? laterTimes(cluster, services) : []) {
     const apply: Lift['apply'] = (copy) => {
       copy.time = 1000 * time;

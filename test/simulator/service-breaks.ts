@@ -55,7 +55,7 @@ export const SERVICE_BREAKS: readonly Break[] = [
     name: 'deploy: a node in standby excuses a lack of capacity',
     story: 'deploy',
     file: 'lib/services/shortfalls.js',
-    from: 'const helped = open.filter((demand) => willRun(lifted, demand));',
+    from: 'const helped = open.filter((demand) => isEligible(demand) && willRun(lifted, demand));',
     to: 'const helped = open;',
     violation: TOO_GOOD,
     seed: 3,

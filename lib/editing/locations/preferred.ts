@@ -16,7 +16,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { overrideMeta, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { nodesByRole } from '../../services/presence.js';
+import { instancesNamed, nodesByRole } from '../../services/presence.js';
 import { foresee } from '../holds/foresee.js';
 import { freeId } from '../workspace/meta.js';
 import { checkPlacing, MoveRefused, type Placing } from './move-and-clear.js';
@@ -26,6 +26,8 @@ export interface PreferredPlace {
   readonly id: string;
   readonly node: string;
   readonly isPromoted: boolean;
+  /** A preference only ties with an infinite stickiness, so the resource is also banned from the nodes that it leaves. */
+  readonly leaves?: readonly string[];
 }
 
 const idsIn = (cib: Element): Set<string> => new Set([...cib.walk()].flatMap(({ id }) => id ?? []));
@@ -76,7 +78,13 @@ export async function preferredPlaces(
     resource !== undefined && (ids.length === 0 || ids.includes(resource.xml.id ?? '') || isChosen(resource.parent));
   const primitives = primitivesOf(wanted).filter(isChosen);
   const subjects = new Set(primitives.map((each) => (bundleOf(each) ?? cloneOf(each) ?? each).id));
-  return [...subjects].flatMap((id) => placesOf(wanted, id)).filter((place) => !isAt(present, place));
+  return [...subjects].flatMap((id) => {
+    const places = placesOf(wanted, id);
+    const isStuck = withinAll(instancesNamed(present, id)).some(({ stickiness }) => stickiness >= INFINITY_SCORE);
+    const left = placesOf(present, id).filter(({ node }) => isStuck && !places.some((each) => each.node === node));
+    const leaves = left.map(({ node }) => node);
+    return places.filter((place) => !isAt(present, place)).map((place, at) => (at ? place : { ...place, leaves }));
+  });
 }
 
 function placesOf(cluster: Cluster, id: string): PreferredPlace[] {
@@ -97,16 +105,12 @@ export const isAt = (cluster: Cluster, { id, node, isPromoted }: PreferredPlace)
 /** @param promoted the name of that role in the CIB's schema */
 export function constraintsFor(cib: Element, places: readonly PreferredPlace[], promoted: string): Element[] {
   const used = idsIn(cib);
-  return places.map(
-    ({ id: rsc, node, isPromoted }) =>
-      new Element('rsc_location', {
-        id: freeId(`${RELOCATE_PREFIX}${rsc}`, used),
-        rsc,
-        score: 'INFINITY',
-        node,
-        ...(isPromoted && { role: promoted }),
-      }),
-  );
+  const location = (rsc: string, attributes: Record<string, string>): Element =>
+    new Element('rsc_location', { id: freeId(`${RELOCATE_PREFIX}${rsc}`, used), rsc, ...attributes });
+  return places.flatMap(({ id, node, isPromoted, leaves = [] }) => [
+    location(id, { score: 'INFINITY', node, ...(isPromoted && { role: promoted }) }),
+    ...leaves.map((left) => location(id, { score: '-INFINITY', node: left })),
+  ]);
 }
 
 /**
@@ -157,7 +161,7 @@ export async function checkRelocation(
     const problem =
       error.obstacle === 'stops-others'
         ? `leave ${error.others.join(', ')} down`
-        : `not get ${missed.map(placeText).join(', ')}, as when the stickiness is INFINITY`;
+        : `not get ${missed.map(placeText).join(', ')}`;
     throw new CibError('ECANCELED', `the relocation would ${problem}; nothing was changed`);
   });
 }

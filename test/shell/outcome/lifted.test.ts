@@ -10,12 +10,13 @@ const STATEFUL = [
   'location primary pgs role=Promoted 100: n1',
 ];
 const UNIQUE = [`primitive ip ${DUMMY}`, 'clone ips ip meta globally-unique=true clone-node-max=1'];
+const link = (node: string, value: number): string => `crm_attribute -N ${node} -l reboot -n link -v ${value}`;
 
 for (const { site = BASE, setting = [], change, down } of [
   { setting: ['node standby n2'], change: ['location l db rule -100: not_defined pingdd'], down: /not running: db/ },
   { setting: ['node standby n2'], change: ['colocation x -inf: db agents'], down: /not running: db/ },
   {
-    setting: ['node standby n2', 'crm_attribute -N n1 -l reboot -n link -v 1'],
+    setting: ['node standby n2', link('n1', 1)],
     change: ['location l db rule -inf: defined link'],
     down: /not running: db/,
   },
@@ -37,6 +38,31 @@ for (const { site = BASE, setting = [], change, down } of [
     change: [`primitive new ${DUMMY}`, 'rsc_ticket held site: new', 'location l new rule -inf: not_defined x'],
     down: /not running: new/,
   },
+  {
+    site: [...BASE, `primitive there ${DUMMY}`, 'location pin there -inf: n1'],
+    setting: ['node standby n2'],
+    change: [`primitive new ${DUMMY}`, 'location l new rule -inf: not_defined x'],
+    down: /not running: new/,
+  },
+  {
+    site: [`primitive db ${DUMMY}`],
+    setting: ['node standby n2', link('n1', 1), link('n2', 0)],
+    change: ['location l db -inf: n1', 'location net db rule -inf: link lt 1'],
+    down: /not running: db/,
+  },
+  {
+    site: [
+      'node n1: n1 utilization cpu=2',
+      'node n2: n2 utilization cpu=1',
+      'property placement-strategy=utilization',
+      `primitive db ${DUMMY} utilization cpu=1 meta priority=10`,
+      `primitive agent ${DUMMY} utilization cpu=1`,
+      'clone agents agent',
+      'location home db 1: n1',
+    ],
+    change: ['location l db 50: n2'],
+    down: /only 1 of 2 instances running: agent/,
+  },
 ])
   t.test(`${[...setting, ...change].join('; ')} is an outage`, async (t) => {
     const { cluster, load } = await deployed(t, site, setting);
@@ -53,7 +79,7 @@ for (const { site = BASE, setting = [], change, wait } of [
     wait: 'not running while n2 is in standby: db',
   },
   {
-    setting: ['node standby n2', 'crm_attribute -N n1 -l reboot -n link -v 1'],
+    setting: ['node standby n2', link('n1', 1)],
     change: ['location l db -inf: n1', 'location net db rule -inf: not_defined link'],
     wait: 'not running while n2 is in standby: db',
   },
@@ -83,6 +109,14 @@ for (const { site = BASE, setting = [], change, wait } of [
     wait: 'not running while pgs is demoted: vip',
   },
   { change: ['location l agents -inf: n2'] },
+  {
+    site: [...BASE, `primitive fs ${DUMMY}`, 'clone fss fs', 'colocation k inf: fss agents'],
+    change: ['location l agents -inf: n2'],
+  },
+  {
+    site: [...BASE, 'bundle box podman image=x replicas=2', 'colocation k inf: agents box'],
+    change: ['bundle box podman image=x replicas=1'],
+  },
   { change: ['location l agents rule -inf: #uname eq n2'] },
   { change: ['clone agents agent meta clone-max=1', 'colocation x inf: agents db'] },
   { site: UNIQUE, change: ['clone ips ip meta globally-unique=true clone-node-max=1 clone-max=1'] },

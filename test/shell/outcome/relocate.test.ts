@@ -30,10 +30,12 @@ for (const line of LINES) {
     t.equal(cluster.configuration, before);
   });
 
-  t.test(`${line} is refused if the stickiness is infinite`, async (t) => {
+  t.test(`${line} moves a resource with an infinite stickiness, or changes nothing`, async (t) => {
     const { cluster } = await displaced(t, [`primitive web ${DUMMY} meta resource-stickiness=INFINITY`, ...HOME]);
     const before = cluster.configuration;
-    t.match(await cluster.run(line), { status: 1 });
+    const isRelocation = line.includes('relocate');
+    t.match(await cluster.run(line), { status: isRelocation ? 0 : 1 });
+    t.same([...cluster.running], [isRelocation ? 'web@n1' : 'web@n2']);
     t.equal(cluster.configuration, before);
   });
 
