@@ -8,7 +8,15 @@ import type { Daemons } from '../command/daemons.js';
 import { overwrittenSince, revisionOf } from '../editing/journal.js';
 import { allowedBy, nameOf, toRun, willRun, workingCount } from '../services/demands.js';
 import type { Shortfall } from '../services/shortfalls.js';
-import { idsOf, OUTAGE_GRACE_MS, type Outage, outageLines, outageOf, unmet } from '../services/unmet.js';
+import {
+  dependsOnAgents,
+  idsOf,
+  OUTAGE_GRACE_MS,
+  type Outage,
+  outageLines,
+  outageOf,
+  unmet,
+} from '../services/unmet.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../waiting/waiting.js';
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
@@ -320,6 +328,8 @@ function graceOf(
   const demands = outages.map(({ demand }) => demand);
   const isCertain = demands.some((each) => doomed.has(nameOf(each)));
   if (failures.length > 0 || isCertain || (probed.size > 0 && unmet(cluster, demands).waiting.length > 0)) return 0;
+  // No agent brings back what has gone with a node.
+  if (outages.length > 0 && disturbances.length > 0 && !dependsOnAgents(cluster, demands)) return REACTION_GRACE_MS;
   if (outages.length > 0 || awaitsAgent) return unrelated.length > 0 ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
   return deviations.length > 0 && disturbances.length === 0 ? REACTION_GRACE_MS : 0;
 }

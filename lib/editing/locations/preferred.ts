@@ -16,6 +16,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { overrideMeta, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import { unpackWithConstraints } from '../../scheduler/dependencies/dependencies.js';
 import { instancesNamed, nodesByRole } from '../../services/presence.js';
 import { foresee } from '../holds/foresee.js';
 import { freeId } from '../workspace/meta.js';
@@ -53,9 +54,9 @@ export function withoutStickiness(
 /**
  * The resources that choose their own node. If each has the least stickiness, and those that must follow it have none,
  * any preference moves a service, but the load does not.
- * @param cluster with its constraints unpacked
  */
-export function leadersOf(cluster: Cluster): Set<string> {
+export function leadersOf({ cib, run }: Cluster): Set<string> {
+  const cluster = unpackWithConstraints(cib, run.now);
   const follows = (resource: Resource): boolean =>
     resource.thisWithColocations.some(({ score, primary }) => score >= INFINITY_SCORE && !isCollective(primary)) ||
     (isGroup(resource.parent) && resource.parent.colocated && resource.parent.children[0] !== resource) ||

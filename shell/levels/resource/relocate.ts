@@ -15,9 +15,9 @@ import { wholeCib } from '../schedule.js';
 import { pinnedResources } from './relevant.js';
 
 async function relocate(words: readonly string[], session: Session): Promise<CommandResult> {
-  const [lib, { scheduleConfigured }] = await Promise.all([
+  const [lib, { stateIn }] = await Promise.all([
     import('../../../lib/editing/operations.js'),
-    import('../../../lib/editing/impact.js'),
+    import('../../../lib/waiting/waiting.js'),
   ]);
   const client = await session.cib();
   if (!liveSource(client) && !session.previews)
@@ -30,7 +30,7 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
   let hasUnmanaged = false;
   let blocked: PreferredPlace[] = [];
   const constrain: Operation = async (base) => {
-    const cluster = await scheduleConfigured(base, session.now().getTime());
+    const { cluster } = await stateIn(base, client, session.now());
     const named = ids.map((id) => lib.resourceNamed(cluster, id, 'anonymous'));
     hasUnmanaged = primitivesIn(ids.length > 0 ? named : cluster.resources).some(({ managed }) => !managed);
     const cib = lib.withoutPlacing(base, ids);

@@ -154,7 +154,7 @@ for (const [id, status] of [
       if (lost) state.children.splice(0, Infinity, ...lost.clone().children);
       for (const child of state.elements()) child.parent = state;
     };
-    const line = `crm -o core.idle_timeout=600 --follow configure set ${id}.params.fake 2`;
+    const line = `crm -o core.idle_timeout=30 --follow configure set ${id}.params.fake 2`;
     const result = await cluster.run(line, { step });
     t.ok(lost);
     t.match(result, { status, output: /n2 was fenced or left/ }, result.output);
