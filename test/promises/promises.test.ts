@@ -1,25 +1,56 @@
 /** The law of the five promises. See docs/design/promises.md. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import t from 'tap';
+import { repository } from '../harness/repository.js';
+import { scaled } from '../harness/scale.js';
 import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
+import { EACH_PROMISE, EVERYTHING, exercisedBy } from './exercised.js';
 import { DIFFERENCES } from './known/differences.js';
 import { explanationOf } from './known/explanation.js';
 import { OPEN_FAULTS } from './known/open-faults.js';
 import { judge } from './law.js';
 import { reportOf } from './report.js';
-import { caseOf, shrunk } from './search.js';
+import { caseOf, STACK_STRIDE, shrunk } from './search.js';
 
-const SEEDS = process.env['METRONOME_QUICK'] ? 60 : 700;
+const QUICK_SEEDS = 50;
+const SEEDS = 500;
+/** For this many seeds, one more runs on the simulated daemons. */
+const SEEDS_PER_STACK_RUN = 50;
+
+const count = seedsOr(process.env['METRONOME_QUICK'] ? QUICK_SEEDS : scaled(SEEDS));
+const firstOnStack = Math.ceil((FIRST_SEED + count) / STACK_STRIDE) * STACK_STRIDE;
+const seeds = [
+  ...Array.from({ length: count }, (_, at) => FIRST_SEED + at),
+  ...Array.from({ length: Math.floor(count / SEEDS_PER_STACK_RUN) }, (_, at) => firstOnStack + at * STACK_STRIDE),
+];
 
 t.test('every change keeps the five promises', { timeout: 0 }, async (t) => {
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(SEEDS); seed++) {
-    const violation = (await judge(caseOf(seed))).violations.find((each) => !explanationOf(each));
-    t.equal(violation && reportOf(await shrunk(seed, violation)), undefined, `SEED=${seed}`);
+  const exercised = new Set<string>();
+  for (const seed of seeds) {
+    const judgement = await judge(caseOf(seed));
+    const violation = judgement.violations.find((each) => !explanationOf(each));
+    if (violation) t.fail(`SEED=${seed}`, { report: reportOf(await shrunk(seed, violation)) });
+    else t.pass(`SEED=${seed}`);
+    for (const each of exercisedBy(judgement)) exercised.add(each);
   }
+  if (count < QUICK_SEEDS) return;
+  const isWhole = count >= (FIRST_SEED === 1 ? SEEDS : 10 * SEEDS);
+  const missing = (isWhole ? EVERYTHING : EACH_PROMISE).filter((each) => !exercised.has(each));
+  t.same(missing, [], 'the cases exercise all that they should');
 });
 
 t.test('each known violation still occurs', { timeout: 0 }, async (t) => {
-  for (const { name, witness } of [...DIFFERENCES, ...OPEN_FAULTS]) {
-    const { violations } = await judge(witness);
-    t.ok(violations.map(explanationOf).includes(name), name);
-  }
+  for (const { name, witness } of [...DIFFERENCES, ...OPEN_FAULTS])
+    t.same([...new Set((await judge(witness)).violations.map(explanationOf))], [name], name);
+});
+
+t.test('the manual lists each difference', async (t) => {
+  const page = readFileSync(join(repository(import.meta.dirname), 'docs/design/promises.md'), 'utf8');
+  const [, table = ''] = /^## Deliberate differences\n(.*?)^## /ms.exec(page) ?? [];
+  const rows = [...table.matchAll(/^\| (.*?)\. \|/gm)].map(([, name]) => name);
+  t.same(
+    rows,
+    DIFFERENCES.map(({ name }) => name),
+  );
 });

@@ -1,7 +1,7 @@
 /** The case of a seed, and the smallest case that fails like it. */
 import { fc } from '../harness/property.js';
 import type { Case } from './cases/case.js';
-import { anyCase, deployCase } from './cases/draw.js';
+import { THEMES } from './draws/themes.js';
 import { explanationOf } from './known/explanation.js';
 import { judge } from './law.js';
 import type { Violation } from './oracles/violation.js';
@@ -11,15 +11,28 @@ const parametersOf = (seed: number) => ({ seed: Math.imul(seed, 0x9e3779b1), num
 
 /** The multiples of this run on the simulated daemons. */
 export const STACK_STRIDE = 200;
-/** The multiples of this are deploys. */
-export const DEPLOY_STRIDE = 5;
+
+const { general, deploy, soak, placement, maintenance, manoeuvre, removal, comparison } = THEMES;
+/** Consecutive seeds take these in turn. */
+const ROTATION = [deploy, soak].flatMap((varying) => [
+  deploy,
+  general,
+  placement,
+  maintenance,
+  manoeuvre,
+  varying,
+  general,
+  placement,
+  removal,
+  comparison,
+]);
 
 function drawOf(seed: number): fc.Arbitrary<Case> {
-  if (seed % STACK_STRIDE === 0) return deployCase.map((drawn) => ({ ...drawn, stackSeed: seed }));
-  return seed % DEPLOY_STRIDE === 0 ? deployCase : anyCase;
+  const draw = ROTATION[seed % ROTATION.length] ?? general;
+  return seed % STACK_STRIDE === 0 ? draw.map((drawn) => ({ ...drawn, stackSeed: seed })) : draw;
 }
 
-export const caseOf = (seed: number): Case => fc.sample(drawOf(seed), parametersOf(seed))[0] as Case;
+export const caseOf = (seed: number, draw = drawOf(seed)): Case => fc.sample(draw, parametersOf(seed))[0] as Case;
 
 /** The kind of a violation, with the entry of the tables that explains it. */
 export const labelOf = (violation: Violation): string =>

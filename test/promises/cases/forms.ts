@@ -239,6 +239,8 @@ const FORMS: FormsOf = {
   },
 };
 
+export const INTENT_KINDS = Object.keys(FORMS);
+
 export const formsOf = (intent: Intent, spelling: Spelling = 'id'): Forms =>
   (FORMS[intent.kind] as (intent: Intent, spelling: Spelling) => Forms)(intent, spelling);
 

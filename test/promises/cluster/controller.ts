@@ -1,7 +1,7 @@
 /** A DC that executes the scheduler's transitions in steps. An action begins in one step, and ends in the next. */
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
-import { DESTINATIONS, destinationsXml } from '../../../cib/document/destinations.js';
+import type { Destination } from '../../../cib/document/destinations.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { actionAttributes } from '../../../lib/scheduler/graph/attributes.js';
 import { resourceXml } from '../../../lib/scheduler/graph/graph-xml.js';
@@ -28,8 +28,8 @@ export class Controller {
   private waiting: Synapse[] = [];
   private readonly done = new Set<number>();
   private begun: Begun[] = [];
-  /** The destinations that outlast the transition. */
-  private lasting: Element | undefined;
+  /** Those of the transition. See docs/design/destinations.md. */
+  private destinations: readonly Destination[] | undefined;
   /** The recurring monitors, with their latest results. */
   private readonly monitors = new Map<Operation, number>();
 
@@ -76,29 +76,25 @@ export class Controller {
       if (operation) this.conclude(operation, this.agents.perform(operation), status);
       if (operation || this.fence(action.node?.name ?? '', status)) this.done.add(action.id);
     }
-    if (this.isAborted) this.plan(cib, status, now);
+    if (this.isAborted) this.plan(cib, now);
     const isReady = ({ inputs }: Synapse): boolean => inputs.every(({ id }) => this.done.has(id));
     for (let ready = this.waiting.find(isReady); ready && !this.isAborted; ready = this.waiting.find(isReady)) {
       this.waiting.splice(this.waiting.indexOf(ready), 1);
       if (this.execute(ready.action, status)) this.done.add(ready.action.id);
     }
-    if (this.isBusy || !this.lasting) return;
-    status.element.child(DESTINATIONS)?.remove();
-    status.element.append(this.lasting);
-    this.lasting = undefined;
+    if (this.isBusy || !this.destinations) return;
+    status.setDestinations(this.destinations.filter(({ waits }) => waits));
+    this.destinations = undefined;
   }
 
-  private plan(cib: Element, status: Status, now: number): void {
+  private plan(cib: Element, now: number): void {
     const { graph, recheckBy } = schedule(cib, { now, noCounts: true });
     this.isAborted = false;
     if (++this.transition > MAX_TRANSITIONS) throw new Error('the cluster does not become idle');
     this.recheckAt = recheckBy > 0 ? recheckBy * 1000 : Number.POSITIVE_INFINITY;
     this.waiting = [...(graph?.synapses ?? [])];
     this.done.clear();
-    this.lasting = graph?.destinations && destinationsXml(graph.destinations.filter(({ waits }) => waits));
-    if (!graph?.destinations) return;
-    status.element.child(DESTINATIONS)?.remove();
-    status.element.append(destinationsXml(graph.destinations));
+    this.destinations = graph?.destinations;
   }
 
   /** @returns whether the action has ended successfully */
@@ -126,6 +122,7 @@ export class Controller {
     const expected = Number(action.meta.get('op_target_rc') ?? 0);
     const number = `${action.id}:${this.transition}`;
     const operation = { node, primitive, task, interval, expected, number, call: ++this.calls, attributes };
+    if (this.destinations && task !== 'monitor') status.setDestinations(this.destinations);
     this.begun.push({ action, operation });
     this.agents.begin(operation);
     if (!task.startsWith('migrate')) status.record(operation, undefined);

@@ -1,6 +1,8 @@
 /** The status section, as the controllers and the attribute manager write it. */
 import { digestedParameters, digestOf, entryIds } from '../../../cib/cluster/history/entry.js';
+import { TERM_ATTRIBUTE } from '../../../cib/cluster/history/order.js';
 import { BOOT, FENCED_BOOT } from '../../../cib/document/boots.js';
+import { DESTINATIONS, type Destination, destinationsXml } from '../../../cib/document/destinations.js';
 import { FEATURE_SET } from '../../../cib/document/empty.js';
 import { Element } from '../../../cib/xml/element.js';
 import { NODES } from '../cases/case.js';
@@ -44,8 +46,15 @@ export class Status {
     const state = this.node(name).set('in_ccm', String(isMember));
     if (!isMember) state.child('transient_attributes')?.remove();
     if (state.has('remote_node')) return;
+    // The scheduler applies its safeguards only to a status that has a term.
+    state.set(TERM_ATTRIBUTE, TERM);
     state.set('crmd', isMember ? 'online' : 'offline').set('join', isMember ? 'member' : 'down');
     state.set('expected', membership === 'down' ? 'down' : 'member');
+  }
+
+  setDestinations(destinations: readonly Destination[]): void {
+    this.element.child(DESTINATIONS)?.remove();
+    if (destinations.length > 0) this.element.append(destinationsXml(destinations));
   }
 
   noteFencing(name: string): void {

@@ -39,10 +39,10 @@ export class World implements ClusterEvents {
     this.hasFencing = given.configuration.hasFencing;
     this.pristine = initialCib(given);
     const { stackSeed } = given;
+    // A cluster's history has at least one change.
+    const initial = edited(this.pristine, [{ kind: 'describe', target: 'db' }]);
     this.cluster =
-      stackSeed === undefined
-        ? new PlayedCluster(this.pristine, this)
-        : new StackCluster(this.pristine, this, stackSeed);
+      stackSeed === undefined ? new PlayedCluster(initial, this) : new StackCluster(initial, this, stackSeed);
     this.witness = new Witness(this.cluster);
     this.programs = new Programs(this.cluster);
     this.cluster.reality.onEnd((node, { resource, action }, { exit }) => {

@@ -1,12 +1,10 @@
 /** The deliberate exceptions to the promises. docs/design/promises.md has a row for each, under the same name. */
 import { isRefused } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
-import { does, type Entry, earlier, failsWith, goesBy, inEither, witness } from './entry.js';
+import { does, type Entry, earlier, FAILED_START, failsWith, goesBy, inEither, PCS_ROUTES, witness } from './entry.js';
 
 const REFUSALS = ['false refusal', 'answers differ'] as const;
 const FAILURES = ['false failure', 'answers differ'] as const;
-
-const PCS_ROUTES = ['pcs', 'pushed file', 'redirected file'];
 
 const refusedWith = (message: RegExp) => inEither((run: Run) => isRefused(run) && failsWith(run, message));
 
@@ -53,9 +51,31 @@ export const DIFFERENCES: readonly Entry[] = [
     }),
   },
   {
+    name: 'A move to the node on which the resource runs may be refused',
+    kinds: REFUSALS,
+    covers: inEither(
+      (run) =>
+        does(run, 'move', 'move and clear') &&
+        failsWith(run, /Already in requested state|Requested item already exists/),
+    ),
+    witness: witness({ kind: 'move', target: 'db', node: 'node1' }, 'tool'),
+  },
+  {
+    name: 'crm runs an agent by hand only in maintenance mode',
+    kinds: ['answers differ'],
+    covers: refusedWith(/Not in maintenance mode|must be running on this node/),
+    witness: witness({ kind: 'stop by hand', target: 'db' }, 'pcs', { otherRoute: 'crm command' }),
+  },
+  {
+    name: 'A restart, move or relocation judges only its end state',
+    kinds: ['failure confirmed'],
+    covers: ({ run }) => does(run, 'restart', 'move and clear', 'relocate') && run.way.follow === 'no',
+    witness: witness({ kind: 'restart', target: 'db' }, 'crm command', FAILED_START),
+  },
+  {
     name: 'A running node cannot be removed',
     kinds: REFUSALS,
-    covers: inEither((run) => does(run, 'remove node') && failsWith(run, /is still active/)),
+    covers: inEither((run) => does(run, 'remove node') && failsWith(run, /is (?:still )?active/)),
     witness: witness({ kind: 'remove node', node: 'node3' }, 'crm command'),
   },
   {

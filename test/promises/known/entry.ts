@@ -50,3 +50,11 @@ export const finds = ({ given }: Run, ...kinds: Circumstance['kind'][]): boolean
 export const goesBy = ({ way }: Run, ...routes: string[]): boolean => routes.includes(way.route);
 
 export const failsWith = ({ status, output }: Run, message: RegExp): boolean => status !== 0 && message.test(output);
+
+export const EDIT_DB: Intent = { kind: 'parameter', target: 'db', value: 'edited' };
+
+export const PCS_ROUTES = ['pcs', 'pushed file', 'redirected file'];
+
+export const FAILED_START = {
+  interferences: [{ kind: 'agent fails', target: 'db', action: 'start', isLasting: false }],
+} as const;

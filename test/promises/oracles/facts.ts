@@ -1,8 +1,9 @@
 /** Reads a configuration as a set of statements, which are the same however a front end has stored them. */
 import type { Element } from '../../../cib/xml/element.js';
-import { type Intent, RENAMED } from '../cases/case.js';
+import { RENAMED } from '../cases/case.js';
 import { constraintsIn, elementsNamed, pairsOf, resourceIn } from '../cases/edits.js';
 import { edited } from '../cases/forms.js';
+import { colleaguesIntents } from '../play/interferences.js';
 import type { Run } from '../play/play.js';
 
 const valueIn = (owner: Element | undefined, set: string, name: string): string | undefined =>
@@ -58,13 +59,10 @@ export function factsOf(cib: Element): Set<string> {
 export const without = (facts: Iterable<string>, ...others: ReadonlySet<string>[]): string[] =>
   [...facts].filter((fact) => !others.some((other) => other.has(fact)));
 
-export const colleaguesIntents = ({ happened }: Run): Intent[] =>
-  happened.flatMap(({ value }) => (value.kind === 'colleague writes' ? value.intent : []));
-
 /** The facts of each configuration that may result: the change is made or not, before or after the colleagues' writes. */
 export function possibleFacts(run: Run): Set<string>[] {
   const { before, given, way } = run;
-  const theirs = colleaguesIntents(run);
+  const theirs = colleaguesIntents(run.happened);
   const steps = [...theirs.keys(), theirs.length].map((at) =>
     edited(edited(edited(before.cib, theirs.slice(0, at)), given.change, way.spelling), theirs.slice(at)),
   );

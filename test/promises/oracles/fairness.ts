@@ -1,9 +1,10 @@
 /** Promise 4, and the second half of promise 2: every route gives the same answer, and a harmless change gets status 0. */
 import { CLONES, type Intent, NODES, primitivesOf, REMOTE_NODE } from '../cases/case.js';
 import { formsOf } from '../cases/forms.js';
-import { valuesIn } from '../cases/names.js';
+import { groupOf, valuesIn } from '../cases/names.js';
 import { DIRECT, play, type Run } from '../play/play.js';
 import { isRequest } from '../play/waits.js';
+import { factsOf } from './facts.js';
 import { missedGoals } from './goals.js';
 import { healthyFenced } from './harm.js';
 import type { Findings } from './violation.js';
@@ -41,7 +42,17 @@ const countsOf = ({ after }: Run): string =>
     .sort()
     .join(', ');
 
+/** A move or ban has the id of the group, if that is how it names its resource. */
+const constraintsOf = ({ after }: Run): string[] =>
+  [...factsOf(after.cib)].flatMap((fact) => (fact.startsWith('constraint') ? fact.replace(groupOf(''), '') : []));
+
 const answerOf = (run: Run): string => (isRefused(run) ? 'refused' : run.status === 0 ? 'accepted' : 'failed');
+
+function differenceOf(run: Run, other: Run): string | undefined {
+  const aspects = [answerOf, countsOf, (each: Run) => constraintsOf(each).sort().join(', ') || 'no constraint'];
+  const differing = aspects.find((aspect) => aspect(run) !== aspect(other));
+  return differing && `${differing(run)}, but by the other route ${differing(other)}`;
+}
 
 /** For a command with several writes, its own run shows whether it has done any harm. */
 async function checkFailure(run: Run, findings: Findings): Promise<void> {
@@ -65,11 +76,5 @@ export async function checkFairness(run: Run, findings: Findings): Promise<void>
   if (status !== 0) await checkFailure(run, findings);
   if (!otherWay || otherWay.follow !== way.follow) return;
   const other = await play({ ...given, way: otherWay, otherWay: way });
-  const [answer, otherAnswer] = [run, other].map(answerOf);
-  const [counts, otherCounts] = [run, other].map(countsOf);
-  const difference =
-    answer === otherAnswer
-      ? counts !== otherCounts && `runs ${counts}, but ${otherCounts}`
-      : `${answer}, but ${otherAnswer}`;
-  findings.check('answers differ', run, [difference], other);
+  findings.check('answers differ', run, [differenceOf(run, other)], other);
 }

@@ -20,8 +20,11 @@ function isMet(intent: Intent, run: Run): boolean {
     case 'stop':
     case 'delete':
       return nodesOf(intent.target).flat().length === 0;
-    case 'start':
     case 'restart':
+      return primitivesOf(intent.target).every((name) =>
+        run.agentRuns.some(({ resource, action }) => resource === name && action === 'start'),
+      );
+    case 'start':
     case 'cleanup':
     case 'refresh':
       return nodesOf(intent.target).every((nodes) => nodes.length > 0);

@@ -1,8 +1,9 @@
 /** Promise 2, first half: status 0 of a followed change is true, and so is the rest of its verdict. */
 import { MONITOR_MS } from '../cases/configuration.js';
 import { edited } from '../cases/forms.js';
-import { primitiveOf } from '../cluster/witness.js';
+import { type AgentRun, primitiveOf } from '../cluster/witness.js';
 import type { Run } from '../play/play.js';
+import { WAIT_LIMIT_MS } from '../users/user.js';
 import { factsOf, without } from './facts.js';
 import { missedGoals } from './goals.js';
 import type { Findings } from './violation.js';
@@ -56,6 +57,13 @@ function missingEffects(run: Run): string[] {
   return [...lost.filter(isOverwritable).map((fact) => `not configured: ${fact}`), ...stale];
 }
 
+/** A service that runs again only when some other wait has ended must be named. */
+function unnamedWaits({ outages, verdict, happened, after }: Run): string[] {
+  if (!outages || happened.length > 0 || verdict?.waits?.length) return [];
+  const waiting = without(outages.unrequested, new Set(outages.lasting), new Set(after.places.keys()));
+  return waiting.map((name) => `${name} is down, but the verdict names no wait`);
+}
+
 function untrueParts(run: Run): (string | false)[] {
   const { verdict, agentRuns, fencings, status } = run;
   if (!verdict) return [];
@@ -76,13 +84,26 @@ function untrueParts(run: Run): (string | false)[] {
     ...without(reported.map(keyOf), ran).map((key) => `${key} did not run`),
     ...without(verdict.failures.map(keyOf), failed).map((key) => `${key} did not fail`),
     ...omitted.map(({ node }) => `the answer omits the fencing of ${node}`),
+    ...unnamedWaits(run),
     status === 0 && verdict.failures.length > 0 && 'status 0 with a failure',
   ];
+}
+
+/** Only a fencing that fails, or a soak in maintenance mode, can keep a verdict waiting while no agent works. */
+function needlessWait(run: Run): string[] {
+  const { given, way, agentRuns, atExit } = run;
+  const mayWait =
+    way.follow === 'soak' || given.circumstances.some((each) => each.kind === 'lost node' && !each.isFenced);
+  if (mayWait || hasHappened(run, 'stall', 'second job')) return [];
+  const isRecent = ({ action, time }: AgentRun): boolean =>
+    action !== 'monitor' && time > atExit.time - WAIT_LIMIT_MS / 2 && time <= atExit.time;
+  return agentRuns.some(isRecent) ? [] : ['the time ran out, although no action was running'];
 }
 
 export function checkVerdict(run: Run, findings: Findings): void {
   const { outages, given, happened } = run;
   if (run.verdict) findings.check('untrue report', run, untrueParts(run));
+  if (run.verdict?.verdict === 'timed-out') findings.check('false failure', run, needlessWait(run));
   if (!outages) return;
   findings.check('outage confirmed', run, outages.lasting);
   findings.check('failure confirmed', run, [...failedStarts(run), ...deathsInSoak(run)]);

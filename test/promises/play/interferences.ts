@@ -25,6 +25,9 @@ export interface Timed<T> {
   readonly time: number;
 }
 
+export const colleaguesIntents = (happened: readonly Timed<Interference>[]): Intent[] =>
+  happened.flatMap(({ value }) => (value.kind === 'colleague writes' ? value.intent : []));
+
 export class Interferences {
   /** Those whose moment has come. */
   readonly happened: Timed<Interference>[] = [];

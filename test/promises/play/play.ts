@@ -9,7 +9,7 @@ import { World } from '../cluster/world.js';
 import { Home } from '../users/host.js';
 import { arrange } from './circumstances.js';
 import { type Answer, asUser, takeRoute } from './command.js';
-import { Interferences, type Timed } from './interferences.js';
+import { colleaguesIntents, Interferences, type Timed } from './interferences.js';
 import { endWaits, type Outages } from './waits.js';
 
 /** The cluster has long noticed by then that a command has died. */
@@ -98,6 +98,7 @@ async function playOn(world: World, home: Home, given: Case): Promise<Run> {
   const { witness, pristine, transcript, takeovers } = world;
   const { way } = given;
   await world.carryOut([{ kind: 'ticket', isOn: true }]);
+  await world.configure(pristine);
   await world.settle();
   for (const circumstance of given.circumstances) await arrange(world, circumstance);
   const before = await stateOf(world, 'before');
@@ -118,7 +119,7 @@ async function playOn(world: World, home: Home, given: Case): Promise<Run> {
   const afterExports = await commitExports(world, interferences);
   const { writes, happened, deaths, backups } = interferences;
   const isJudged = answer.status === 0 && (way.follow !== 'no' || way.route === DIRECT || waitsAnyway(given));
-  const outages = isJudged ? await endWaits(world, given, before, after) : undefined;
+  const outages = isJudged ? await endWaits(world, given, colleaguesIntents(happened), before, after) : undefined;
   const states = { pristine, before, atExit, after, afterExports };
   return {
     given,

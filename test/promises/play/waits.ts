@@ -10,7 +10,7 @@ import type { State } from './play.js';
 
 /** Each lists the names of `Places` that have too few instances. */
 export interface Outages {
-  /** Once the cluster is idle, except what the change stops or deletes by name. */
+  /** Once the cluster is idle, except what a user stops or deletes by name. */
   readonly atFirst: readonly string[];
   /** Those of them that stay down when the change's requests to stop something are taken back. */
   readonly unrequested: readonly string[];
@@ -23,23 +23,30 @@ export function isRequest(intent: Intent): boolean {
   if (intent.kind === 'standby') return intent.isOn;
   if (intent.kind === 'ticket') return !intent.isOn;
   if (intent.kind === 'constrain')
-    return intent.constraint.type === 'location' && intent.constraint.score === '-INFINITY';
+    return intent.constraint.type === 'location' && intent.constraint.score.startsWith('-');
   return ['stop', 'delete', 'demote', 'count', 'ban', 'move', 'stop by hand'].includes(intent.kind);
 }
 
-function wantedInstances(change: readonly Intent[], before: Places): Map<string, number> {
+function wantedInstances(change: readonly Intent[], theirs: readonly Intent[], before: Places): Map<string, number> {
   const wanted = new Map([...before].map(([name, nodes]) => [name, nodes.length]));
   if (change.some(({ kind }) => kind === 'create')) wanted.set(CREATED, 1);
-  for (const intent of change) {
+  for (const intent of [...change, ...theirs]) {
     if (intent.kind !== 'stop' && intent.kind !== 'delete') continue;
     for (const name of primitivesOf(intent.target)) for (const key of [name, `${name} promoted`]) wanted.delete(key);
   }
   return wanted;
 }
 
-export async function endWaits(world: World, given: Case, before: State, after: State): Promise<Outages> {
+/** @param theirs what colleagues have done meanwhile */
+export async function endWaits(
+  world: World,
+  given: Case,
+  theirs: readonly Intent[],
+  before: State,
+  after: State,
+): Promise<Outages> {
   const { change, way } = given;
-  const wanted = wantedInstances(change, before.places);
+  const wanted = wantedInstances(change, theirs, before.places);
   const lacking = (names: readonly string[], places = world.witness.places): string[] =>
     names.filter((name) => (places.get(name)?.length ?? 0) < (wanted.get(name) ?? 0));
   const kept = change.filter((intent) => !isRequest(intent));

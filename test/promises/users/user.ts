@@ -30,7 +30,7 @@ export interface Verdict {
   readonly verdict: string;
   readonly actions: readonly ReportedAction[];
   readonly failures: readonly ReportedAction[];
-  readonly deviations: readonly string[];
+  readonly waits?: readonly unknown[];
   readonly fenced?: readonly string[];
   readonly trial?: {
     readonly state: string;

@@ -1,0 +1,50 @@
+/** Open faults of files and other copies of the configuration. */
+import { factsOf, without } from '../oracles/facts.js';
+import type { Violation } from '../oracles/violation.js';
+import type { Run } from '../play/play.js';
+import { does, EDIT_DB, type Entry, earlier, finds, goesBy, inEither, witness } from './entry.js';
+
+const STOP_APP = { kind: 'stop', target: 'app' } as const;
+const COLLEAGUES_STOP = [{ kind: 'colleague writes', at: { step: 'pause', nth: 0 }, intent: STOP_APP }] as const;
+
+const hasOperatorsState = ({ before, pristine }: Run): boolean =>
+  without(factsOf(before.cib), factsOf(pristine)).length > 0;
+
+/** Whether the copy that has reverted a change went by one of these routes. */
+function revertsBy({ run, detail }: Violation, ...routes: string[]): boolean {
+  if (!detail.startsWith('by the later copy')) return goesBy(run, ...routes);
+  return run.happened.some(({ value }) => value.kind === 'colleague exports' && routes.includes(value.route));
+}
+
+const WITHOUT_BASE = ['shown file', 'redirected file', 'cibadmin --replace', 'imported file', 'crm_shadow'];
+const FROM_GIT = ['applied file', 'loaded file'];
+
+export const COPY_FAULTS: readonly Entry[] = [
+  {
+    name: "a file from git ends an operator's stop, ban, standby or maintenance mode",
+    // All but the first are consequences.
+    kinds: ["operator's state ended", 'answers differ', 'false refusal', 'false failure', 'second copy'],
+    covers: inEither((run) => goesBy(run, ...FROM_GIT) && hasOperatorsState(run)),
+    witness: witness(EDIT_DB, 'applied file', { circumstances: [earlier(STOP_APP)] }),
+  },
+  {
+    name: "a copy that is not merged reverts a colleague's change",
+    kinds: ["colleague's change reverted"],
+    covers: (violation) => revertsBy(violation, ...WITHOUT_BASE, ...FROM_GIT),
+    witness: witness(EDIT_DB, 'shown file', { interferences: COLLEAGUES_STOP }),
+  },
+  {
+    name: 'a pushed file that was exported after a bump is not merged',
+    kinds: ["colleague's change reverted"],
+    covers: (violation) => revertsBy(violation, 'pushed file') && finds(violation.run, 'bump'),
+    witness: witness(EDIT_DB, 'pushed file', { circumstances: [{ kind: 'bump' }], interferences: COLLEAGUES_STOP }),
+  },
+  {
+    name: 'a copy has the cut constraints or the reordered group of a removal by a tool',
+    kinds: ['leftover in a copy'],
+    covers: ({ run }) => does(run, 'delete', 'rename') && /cibadmin|tool|pushed|redirected/.test(run.way.route),
+    witness: witness({ kind: 'delete', target: 'fs' }, 'cibadmin', {
+      interferences: [{ kind: 'colleague saves', at: { step: 'sleep', nth: 0 } }],
+    }),
+  },
+];

@@ -1,0 +1,98 @@
+/** Open faults by which a harmful change passes, or a route refuses what another accepts. */
+import { type Intent, REMOTE_NODE } from '../cases/case.js';
+import { isMistyped } from '../oracles/fairness.js';
+import type { Run } from '../play/play.js';
+import { does, type Entry, failsWith, finds, inEither, witness } from './entry.js';
+
+const UNMANAGE_DB = { kind: 'manage', target: 'db', isOn: false } as const;
+const MANAGE_DB = { ...UNMANAGE_DB, isOn: true } as const;
+const LEFT_RUNNING = [{ kind: 'stopped node', node: 'node1', after: UNMANAGE_DB }] as const;
+const HARMS = ['second copy', 'healthy node fenced', 'answers differ'] as const;
+
+const isTool = (run: Run): boolean => /^(?:tool|cibadmin|crm_shadow)/.test(run.way.route);
+
+const isEndOfMaintenance = (intent: Intent): boolean =>
+  'isOn' in intent && (intent.kind === 'manage' ? intent.isOn : intent.kind.startsWith('maintain') && !intent.isOn);
+const endsMaintenance = ({ given }: Run): boolean => given.change.some(isEndOfMaintenance);
+
+const hasDoneHarm = ({ secondCopies, fencings }: Run): boolean =>
+  secondCopies.length > 0 || fencings.some(({ wasHealthy }) => wasHealthy);
+
+export const GATE_FAULTS: readonly Entry[] = [
+  {
+    name: 'the end of maintenance mode trusts a state that an operator has changed by hand',
+    kinds: ['second copy', 'false failure', 'answers differ'],
+    covers: ({ run }) => finds(run, 'by hand') && endsMaintenance(run),
+    witness: witness(MANAGE_DB, 'crm command', {
+      circumstances: [{ kind: 'by hand', target: 'db', after: UNMANAGE_DB, node: 'node2' }],
+    }),
+  },
+  {
+    name: 'a remote node that was stopped cleanly is fenced',
+    kinds: HARMS,
+    covers: inEither(
+      (run) => run.fencings.some(({ node }) => node === REMOTE_NODE) && !run.before.places.has(REMOTE_NODE),
+    ),
+    witness: witness(MANAGE_DB, 'crm command', {
+      constraints: [{ type: 'location', target: 'db', node: REMOTE_NODE, score: '50', spelling: 'id' }],
+      circumstances: [{ kind: 'stopped node', node: REMOTE_NODE, after: UNMANAGE_DB }],
+    }),
+  },
+  {
+    name: 'erasing or ignoring the record of an absent node starts a second copy',
+    kinds: ['second copy', 'answers differ'],
+    covers: inEither(
+      (run) =>
+        hasDoneHarm(run) &&
+        finds(run, 'stopped node', 'lost node') &&
+        (does(run, 'refresh', 'cleanup', 'remove node') ||
+          run.given.change.some((intent) => intent.kind === 'property' && intent.name === 'fencing-enabled')),
+    ),
+    witness: witness({ kind: 'property', name: 'fencing-enabled', value: 'false' }, 'crm command', {
+      circumstances: [{ kind: 'lost node', node: 'node1', isFenced: false }],
+    }),
+  },
+  {
+    name: 'a low-level tool does harm to a blocked or unmanaged resource that crm refuses',
+    kinds: HARMS,
+    covers: inEither(
+      (run) =>
+        isTool(run) &&
+        hasDoneHarm(run) &&
+        finds(run, 'stopped node', 'blocked', 'by hand') &&
+        (endsMaintenance(run) || does(run, 'delete', 'rename')),
+    ),
+    witness: witness(MANAGE_DB, 'crm_shadow', { circumstances: LEFT_RUNNING }),
+  },
+  {
+    name: "a manual start runs beside the cluster's copy",
+    kinds: ['second copy', 'answers differ'],
+    covers: inEither((run) => does(run, 'start by hand') && hasDoneHarm(run)),
+    witness: witness({ kind: 'start by hand', target: 'db' }, 'pcs'),
+  },
+  {
+    name: 'a misspelled name is refused by some routes only',
+    kinds: ['answers differ'],
+    covers: ({ run, other }) => run.given.change.some(isMistyped) && (run.status === 0) !== (other?.status === 0),
+    witness: witness({ kind: 'property', name: 'maintenence-mode', value: 'true' }, 'tool', { otherRoute: 'pcs' }),
+  },
+  {
+    name: 'pcs drops the constraints on a tag when it dissolves the tagged group',
+    kinds: ['answers differ'],
+    covers: ({ run }) =>
+      does(run, 'ungroup') &&
+      run.given.configuration.constraints.some(({ target, spelling }) => target === 'shop' && spelling === 'tag'),
+    witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
+      otherRoute: 'crm command',
+      constraints: [{ type: 'order', target: 'shop', other: 'db', spelling: 'tag' }],
+    }),
+  },
+  {
+    name: "a constraint on a template keeps the template's last resource from being deleted",
+    kinds: ['false refusal', 'answers differ'],
+    covers: inEither((run) => does(run, 'delete') && failsWith(run, /-base' is not a valid resource or tag/)),
+    witness: witness({ kind: 'delete', target: 'app' }, 'crm command', {
+      constraints: [{ type: 'location', target: 'app', node: 'node1', score: '50', spelling: 'template' }],
+    }),
+  },
+];
