@@ -33,7 +33,7 @@ export const SUITES = {
     command: 'npm test',
     includes: (path) => !isSystem(path) && !isLong(path) && !isIn(path, 'integration'),
     needsFilter: isSlow,
-    variant: (path) => (isIn(path, 'simulator') ? 'quick' : undefined),
+    variant: (path) => (isIn(path, 'simulator', 'promises') ? 'quick' : undefined),
     jobs: JOBS,
     fileTimeoutSeconds: 600,
     env: { METRONOME_QUICK: '1' },
@@ -41,7 +41,7 @@ export const SUITES = {
   integration: {
     command: 'npm run test:integration',
     // The simulations run with all their seeds, and the front ends' unit tests count for the check of commands.
-    includes: (path) => isSlow(path) || isIn(path, 'integration', 'simulator', ...RUN_COMMANDS),
+    includes: (path) => isSlow(path) || isIn(path, 'integration', 'simulator', 'promises', ...RUN_COMMANDS),
     recordsCommands: true,
     jobs: JOBS,
     fileTimeoutSeconds: 900,

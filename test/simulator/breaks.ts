@@ -22,8 +22,10 @@ export interface Break extends Edit {
     | 'custody'
     | 'deploy'
     | 'operator'
+    | 'placement'
     | 'replication'
     | 'secrets'
+    | 'soak'
     | 'views'
     | 'stack'
     | 'stack without fencing';

@@ -9,7 +9,7 @@ type Engines = typeof import('../daemon/membership/story.js');
 type Checks = typeof import('../daemon/membership/checks.js');
 type Exhaustive = typeof import('../daemon/cib/replication/exhaustive.js');
 type Operators = typeof import('./cib-operator-story.js');
-type Deploys = typeof import('./stack/deploy-verdicts.js');
+type Promises = typeof import('../promises/mutant-run.js');
 type Custodies = typeof import('./custody-story.js');
 type Cibs = typeof import('./cib-story.js');
 
@@ -59,9 +59,9 @@ async function playerOf({ story, scenario }: Break, query: string): Promise<(see
     const { judgeViews }: typeof import('./stack/views.js') = await import(`./stack/views.js${query}`);
     return async (seed) => void (await judgeViews(seed));
   }
-  if (story === 'deploy') {
-    const { judgeDeploy }: Deploys = await import(`./stack/deploy-verdicts.js${query}`);
-    return async (seed) => void (await judgeDeploy(seed));
+  if (story === 'deploy' || story === 'placement' || story === 'soak') {
+    const { playTheme }: Promises = await import(`../promises/mutant-run.js${query}`);
+    return (seed) => playTheme(story, seed);
   }
   if (story === 'operator') {
     const { OperatorStory }: Operators = await import(`./cib-operator-story.js${query}`);

@@ -1,7 +1,5 @@
-/** Mutants of the views of a service and of verdicts, which `stack/views.ts` and `stack/deploy-verdicts.ts` have to find. */
+/** Mutants of the views of a service and of verdicts, which `stack/views.ts` and the law of the promises have to find. */
 import type { Break } from './breaks.js';
-
-const TOO_GOOD = /^status 0, but/;
 
 export const SERVICE_BREAKS: readonly Break[] = [
   {
@@ -38,27 +36,27 @@ export const SERVICE_BREAKS: readonly Break[] = [
     file: 'lib/outcome/follower.js',
     from: 'failures.length + overwritten.length > 0',
     to: 'failures.length > 0',
-    violation: TOO_GOOD,
-    seed: 7,
+    violation: /^change not in effect/m,
+    seed: 151,
     isQuick: true,
   },
   {
     name: 'deploy: a soak goes on in maintenance mode',
-    story: 'deploy',
+    story: 'soak',
     file: 'lib/outcome/soak.js',
     from: 'hasPassed && !isPaused && !unwatched',
     to: 'hasPassed',
-    violation: TOO_GOOD,
-    seed: 4,
+    violation: /^failure confirmed: \w+ has died/m,
+    seed: 543,
   },
   {
-    name: 'deploy: a node in standby excuses a lack of capacity',
-    story: 'deploy',
+    name: 'deploy: a node in standby excuses an outage that it does not explain',
+    story: 'placement',
     file: 'lib/services/shortfalls.js',
     from: 'const helped = open.filter((demand) => isEligible(demand) && willRun(lifted, demand));',
     to: 'const helped = open;',
-    violation: TOO_GOOD,
-    seed: 3,
+    violation: /^outage confirmed/m,
+    seed: 68,
   },
   {
     name: 'deploy: a fencing is not noted',
@@ -66,7 +64,7 @@ export const SERVICE_BREAKS: readonly Break[] = [
     file: 'lib/outcome/follower.js',
     from: 'this.fenced.add(node);',
     to: ';',
-    violation: /^the answer omits a fencing/,
-    seed: 5,
+    violation: /^untrue report: the answer omits the fencing/m,
+    seed: 26,
   },
 ];
