@@ -1,12 +1,13 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { runningOperations } from '../../cib/cluster/waits/operations.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Daemons } from '../command/daemons.js';
 import { overwrittenSince, revisionOf } from '../editing/journal.js';
-import { allowedBy, nameOf, toRun, willRun, workingCount } from '../services/demands.js';
+import { allowedBy, copiesOf, nameOf, toRun, willRun, workingCount } from '../services/demands.js';
 import type { Shortfall } from '../services/shortfalls.js';
 import {
   dependsOnAgents,
@@ -192,7 +193,14 @@ export class Follower {
     const isCutShort = isUnfinished && !isTimeout && failures.length > 0;
     const earlier = new Set(recordedFailures(expected.before).map(({ key }) => key));
     const earlierFailures = recordedFailures(cluster).flatMap((each) => (earlier.has(each.key) ? resultOf(each) : []));
-    const stillDown = unmet(cluster, hasFailed ? [] : earlierFailures.map(({ resource }) => toRun(resource))).outages;
+    const resumed = primitivesOf(expected.before)
+      .filter(({ managed, activeNodes }) => !managed && activeNodes.length === 0)
+      .flatMap(({ xml: { id = '' } }) => (copiesOf(cluster, { id }).some(({ managed }) => managed) ? id : []));
+    const suspects = hasFailed ? [] : [...earlierFailures.map(({ resource }) => resource), ...resumed];
+    const stillDown = unmet(
+      cluster,
+      suspects.map((id) => toRun(id)),
+    ).outages;
     return {
       ...this.summary(verdict),
       ...(outages.length > 0 && { outages: idsOf(outages), undo: undefined }),

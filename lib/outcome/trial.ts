@@ -1,5 +1,6 @@
 /** Ends a trial commit by its outcome: confirms it, or rolls it back. */
 
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { booleanValue, isTrue } from '../../cib/options/boolean.js';
 import { firstOf } from '../../cib/order/lists.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
@@ -14,6 +15,7 @@ import { wasRolledBack } from '../editing/shadow.js';
 import type { Edits } from '../editing/workspace.js';
 import { causeLines } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
+import { scheduledCount, toRun } from '../services/demands.js';
 import { waitUntil } from '../waiting/waiting.js';
 import { deadlinesOf } from './deadlines.js';
 import type { Follower } from './follower.js';
@@ -46,8 +48,15 @@ export async function refusePlannedOutage(edits: Edits, impact: Impact, client: 
   const names = status ? [...(await requiredAfter({ before, after, edits, impact })).doomed] : [];
   if (names.length === 0) return;
   const causes = shortened(causeLines(names.slice(0, MAX_NAMED).flatMap((name) => causesOf(after, name))));
-  const outage = `would leave ${firstOf(names, MAX_NAMED)} down; nothing was changed`;
-  throw new CibError('EINVAL', `--rollback-on-failure refuses a change that ${outage}`, {}, [...causes]);
+  const countIn = (cluster: Cluster, name: string): number => scheduledCount(cluster, toRun(name));
+  const thinned = names.filter((name) => countIn(after, name) > 0 && countIn(after, name) < countIn(before, name));
+  const down = firstOf(
+    names.map((name) => (thinned.includes(name) ? `instances of ${name}` : name)),
+    MAX_NAMED,
+  );
+  const hint = thinned.length > 0 ? ['to run fewer instances on purpose, lower clone-max in the same change'] : [];
+  const refusal = `--rollback-on-failure refuses a change that would leave ${down} down; nothing was changed`;
+  throw new CibError('EINVAL', refusal, {}, [...causes, ...hint]);
 }
 
 /** For the cluster, each node and each primitive, whether a setting keeps the cluster from acting. */

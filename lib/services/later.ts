@@ -50,5 +50,6 @@ function* samples(specs: readonly Element[], start: number, end: number): Iterab
   const step = fields.includes('minutes') ? 60 : fields.includes('hours') ? 3600 : DAY_SECONDS;
   const span = fields.every((name) => WEEKLY_FIELDS.includes(name)) ? 8 * DAY_SECONDS : MAX_SAMPLES * step;
   const last = specs.length === 0 ? start : Math.min(end - 1, start + span);
-  for (let time = start; time <= last; time += step) yield time;
+  const wallClock = (time: number): number => time - 60 * new Date(1000 * time).getTimezoneOffset();
+  for (let time = start; time <= last; time += step - (wallClock(time) % step)) yield time;
 }

@@ -24,7 +24,8 @@ const OBSTACLES: Readonly<Record<MoveObstacle, string>> = {
   'not-running': 'is not running',
   'affects-others': 'would affect other resources',
   'stops-others': 'would leave other resources down',
-  'not-moved': 'would not move, because of other constraints',
+  'not-moved':
+    "would not move, because of other constraints, its stickiness or the node's state: see `crm resource why`",
   'moves-back': 'would move back without its constraint: it needs more stickiness, or a move without --clear',
 };
 

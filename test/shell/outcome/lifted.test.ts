@@ -160,3 +160,23 @@ for (const [id, status] of [
     t.match(result, { status, output: /n2 was fenced or left/ }, result.output);
     t.notMatch(result.output, /time ran out/);
   });
+
+t.test('a wait for a date specification ends on the hour', async (t) => {
+  const { cluster, load } = await deployed(t, BASE);
+  const hour = new Date(cluster.direct().waiter.now()).getHours();
+  const { output } = await load('--follow', [`location night db rule -inf: date spec hours=${hour}`]);
+  t.match(output, new RegExp(`time rule applies \\(until \\S+ 0?${(hour + 1) % 24}:00:00\\): db`));
+});
+
+t.test('the refusal of fewer instances names the way to ask for them', async (t) => {
+  const { load } = await deployed(t, BASE);
+  t.match(await load('--rollback-on-failure', ['colocation x inf: agents db']), {
+    output: /would leave instances of agent down.*lower clone-max/s,
+  });
+});
+
+t.test('the end of maintenance mode names what was added meanwhile, and does not start', async (t) => {
+  const { cluster, load } = await deployed(t, BASE, ['maintenance on', `configure primitive new ${DUMMY}`]);
+  await load('-w', ['location l new rule -inf: not_defined x']);
+  t.match(await cluster.run('crm --follow maintenance off'), { output: /still not running: new/ });
+});
