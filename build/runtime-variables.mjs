@@ -25,6 +25,8 @@ const PATCHED = {
     aotCountsPath aotImagePath aotMapFilePath diskCachePath dumpJITMemoryPath dumpWasmSourceFileName functionOverrides
     ionGraphDirectory irDumpDirectory jitDumpDirectory samplingProfilerPath sourceCodeDumpDirectory textMarkersDirectory
     useAOTPerfMap`,
+  'an option of the engine that writes files to a default place': `
+    dumpIonGraph dumpProfilerDataAtExit useIRDump useJITDump useSourceCodeDump useTextMarkers`,
 };
 
 /** Patched names in parts of Bun that the ahead-of-time compiler leaves out. */
@@ -101,7 +103,7 @@ const HARMLESS = {
 const namesIn = (table) => Object.values(table).flatMap((names) => names.trim().split(/\s+/));
 
 /** The capitals of a name, up to the next name. A shorter match occurs by chance in machine code. */
-const NAME = /^BUN_(?=[A-Z]{3})(?:(?!(?<!_)BUN_)[A-Z\d_])*/;
+const NAME = /^BUN_(?=[A-Z]{3}|[A-Z][A-Z\d]_[A-Z])(?:(?!(?<!_)BUN_)[A-Z\d_])*/;
 const MAX_NAME_BYTES = 200;
 
 /**

@@ -88,7 +88,15 @@ t.test('the SBOM lists Bun and each bundled package once', async (t) => {
 t.test('the build refuses a variable of Bun that is not reviewed', async (t) => {
   const known = 'BUN_OPTIONSHotReload\0BUN_PORTBUN_ENVprocess\0BUN_SHOW_BUN_STACKFRAMES\0BUN_JSC_useJIT\0';
   t.same(unreviewedVariables(Buffer.from(known)), []);
-  for (const name of ['BUN_PRELOAD', 'BUN_PORT_FILE', 'BUN_PORTAL', 'BUN_INSTALL_HOOK', 'BUN_POR'])
+  for (const name of [
+    'BUN_PRELOAD',
+    'BUN_PORT_FILE',
+    'BUN_PORTAL',
+    'BUN_INSTALL_HOOK',
+    'BUN_POR',
+    'BUN_GC_LOG',
+    'BUN_S3_KEY',
+  ])
     for (const before of ['', 'BUN_ENV', 'OTHER'])
       t.throws(() => requireReviewedVariables(Buffer.from(`${known}${before}${name}\0`)), new RegExp(`: ${name}$`));
   t.throws(() => requireReviewedVariables(Buffer.from(known)), /BUN_BE_BUN .* not found in the executable/);
