@@ -38,8 +38,8 @@ function parseDateAndTime(text: string, now: DateTime): DateTime {
 
 const midnight = (year: number, day: number): DateTime => ({ year, day, second: 0, offset: 0 });
 
-/** Pacemaker takes any leading number for a year, so that it reads `2031-W05` as 1 January. */
-const YEAR_ALONE = /^\d{4}(?:$|[ T/])/;
+/** Pacemaker takes any leading number for a year, so that it reads `2031-W05` as 1 January, and the time `0900` as a year. */
+const YEAR_ALONE = /^(?:0000|19[7-9]\d|[2-9]\d{3})(?:$|[ T/])/;
 
 function parseDay(text: string): DateTime {
   let fields = scan(text, [0, '-', 0, '-', 0]);

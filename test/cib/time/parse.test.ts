@@ -70,6 +70,7 @@ const REFUSED: [text: string, step: string, message: string][] = [
   ['epochs', 'parse_date', not('epochs')],
   ['31', 'parse_date', not('31')],
   ['203101', 'parse_date', not('203101')],
+  ['0900', 'parse_date', not('0900')],
   ['2031-W05', 'parse_date', not('2031-W05')],
   ['0000', 'parse_date', not('0000', "0' is not a valid year")],
   ['2031-00-10', 'parse_date', not('2031-00-10', "0' is not a valid month")],
