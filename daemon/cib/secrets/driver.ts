@@ -50,6 +50,8 @@ export class SecretsDriver {
 
   beginTerm(): void {
     this.importer.reset();
+    // An operator may have corrected the files that are still to be imported.
+    if (this.copy) this.copy.own = undefined;
     this.isEncrypted = undefined;
     if (this.host.isEncrypted) void this.askEncryption(() => this.advance());
   }
