@@ -3,7 +3,7 @@
 import { failureIndex } from '../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
-import { isClone, outermost, withinAll } from '../../cib/cluster/model/relations.js';
+import { bundleOf, isClone, outermost, withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { missingTickets } from '../../cib/cluster/placement/services.js';
@@ -74,10 +74,13 @@ const namesNode = (location: Element): boolean =>
 
 /** The limits of a clone are meta attributes, and those of a bundle are attributes of its container. */
 function limitsOf(resource: Resource | undefined): Record<string, number> {
-  if (resource?.kind === 'bundle') {
-    const { replicaCount: replicas, replicasPerHost, promotedMax } = resource;
-    return { replicas, 'replicas-per-host': replicasPerHost, 'promoted-max': promotedMax };
-  }
+  const bundle = resource && bundleOf(resource);
+  if (bundle)
+    return {
+      replicas: bundle.replicaCount,
+      'replicas-per-host': bundle.replicasPerHost,
+      'promoted-max': bundle.promotedMax,
+    };
   if (!isClone(resource)) return {};
   const { cloneMax, cloneNodeMax, promotedMax, promotedNodeMax } = resource;
   return {
@@ -98,8 +101,9 @@ export function* requestsSince(before: Cluster, after: Cluster): Iterable<Lift> 
       .filter(([name, former]) => (limits[name] ?? former) < former)
       .map(([name, former]) => [name, String(former)] as const);
     const apply: Lift['apply'] = (copy) => {
-      if (resource.kind !== 'bundle') copy.setMeta(resource, Object.fromEntries(lowered));
-      else for (const [name, value] of lowered) copy.element(resource.id)?.child(resource.engine)?.set(name, value);
+      const engine = bundleOf(resource)?.engine;
+      if (!engine) copy.setMeta(resource, Object.fromEntries(lowered));
+      else for (const [name, value] of lowered) copy.element(resource.id)?.child(engine)?.set(name, value);
     };
     if (lowered.length > 0) yield { text: `${resource.id} has fewer instances`, service: resource.id, apply };
   }
