@@ -38,7 +38,7 @@ const OFFER_TIMEOUT_TICKS = 30;
 const RETRY_TICKS = 3;
 
 const UNENCRYPTED =
-  'corosync.conf does not enable encryption, so the secrets could cross the network in clear text: set `secauth: on` with knet, or use --force';
+  'corosync.conf does not enable encryption, so the secrets could cross the network in clear text: set `secauth: on` with knet and no `crypto_cipher: none`, and have Corosync load it; or use --force';
 
 const secretOf = ({ request }: Job): SecretRequest => request.secret as SecretRequest;
 
