@@ -111,6 +111,7 @@ export const CODES = {
     "A value does not fit its option, or in `check` its agent's parameter. A warning for that, and for a score that may name a node attribute.",
   ],
   'duration-invalid': ['error', "An operation's interval, timeout or start delay is not a duration."],
+  'date-misread': ['error', 'The cluster reads a year and month as a day of the year: `2031-03` means 3 January.'],
   'duration-misread': ['error', 'The cluster reads only a part of a duration: `1m30s` means one minute.'],
   'rule-never-holds': ['error', 'No date satisfies a condition, such as `hours=22-4` or `weekdays=0`.'],
   'operations-ignored': ['error', "A resource refers to another one's operations, which hide its own."],

@@ -24,6 +24,9 @@ const LIMITS: Readonly<Record<string, readonly [first: number, last: number]>> =
   weekyears: [1970, 9999],
 };
 
+/** ISO 8601 gives a day of the year three digits. */
+const YEAR_AND_MONTH = /^\d{4}-(?:0?[1-9]|1[0-2])(?![\d-])/;
+
 export function checkDates({ id, element }: ConfiguredObject): CheckFinding[] {
   const report = (name: string, value: string, reason: string | undefined): CheckFinding[] =>
     reason
@@ -39,7 +42,15 @@ export function checkDates({ id, element }: ConfiguredObject): CheckFinding[] {
           },
         ]
       : [];
+  const misread = (value = ''): CheckFinding[] => {
+    const text = `the date ${value} means a day of January: write the day too, as in 2031-03-01`;
+    return YEAR_AND_MONTH.test(value)
+      ? [{ ...findingOn(element.get('uname') ?? id, 'date-misread', text), word: value }]
+      : [];
+  };
   return partsNamed(element, 'date_expression').flatMap((date) => [
+    ...misread(date.get('start')),
+    ...misread(date.get('end')),
     ...report('end', date.get('end') ?? '', isBackwards(date) ? 'it ends before it starts' : undefined),
     ...(date.child('date_spec')?.attributes() ?? []).flatMap(([name, value]) =>
       report(name, value, whyEmpty(name, value)),

@@ -154,6 +154,7 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
   'attribute-overridden': file('op_defaults day: rule date gt 2001-01-01 timeout=2; op_defaults timeout=1'),
   'value-invalid': file('primitive a Web meta is-managed=flase'),
   'duration-invalid': file('primitive a Web op start timeout=long'),
+  'date-misread': file('primitive a Web; location l a rule -inf: date gt 2031-03'),
   'duration-misread': file('primitive a Web op start timeout=1m30s'),
   'rule-never-holds': file(`${PAIR}location l a rule 1: date spec hours=24`),
   'operations-ignored': staged('', RUNNING.replace('<operations>', '<operations id-ref="g">')),
