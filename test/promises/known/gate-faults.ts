@@ -77,6 +77,14 @@ export const GATE_FAULTS: readonly Entry[] = [
     witness: witness({ kind: 'property', name: 'maintenence-mode', value: 'true' }, 'tool', { otherRoute: 'pcs' }),
   },
   {
+    name: "pcs ends an operator's stop or maintenance mode of a group when it dissolves the group",
+    kinds: ["operator's state ended"],
+    covers: ({ run }) => does(run, 'ungroup') && /side effect on .* no longer applies/.test(run.output),
+    witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
+      circumstances: [{ kind: 'earlier', intent: { kind: 'stop', target: 'shop' } }],
+    }),
+  },
+  {
     name: 'pcs drops the constraints on a tag when it dissolves the tagged group',
     kinds: ['answers differ'],
     covers: ({ run }) =>

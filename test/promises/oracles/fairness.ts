@@ -25,6 +25,15 @@ function isHarmless(run: Run): boolean {
   return down?.length === 0 && missedGoals(run).length + secondCopies.length + healthyFenced(run).length === 0;
 }
 
+/** While a fencing fails, actions wait, and so an edit does not show all that it does. */
+async function isHarmlessAfterFencing({ given }: Run): Promise<boolean> {
+  if (!given.circumstances.some((each) => each.kind === 'lost node' && !each.isFenced)) return true;
+  const circumstances = given.circumstances.map((each) =>
+    each.kind === 'lost node' ? { ...each, isFenced: true } : each,
+  );
+  return isHarmless(await play({ ...given, circumstances }));
+}
+
 /** Whether a command that leaves the configuration as it was has no reason to refuse. */
 function isUnhindered({ given: { change, circumstances, configuration }, before }: Run): boolean {
   const { constraints, capacities, stickiness } = configuration;
@@ -61,7 +70,8 @@ async function checkFailure(run: Run, findings: Findings): Promise<void> {
   const kind = isRefused(run) ? 'false refusal' : 'false failure';
   if (given.change.every((intent) => formsOf(intent).edit || intent.kind === 'ticket')) {
     const direct = await play({ ...given, interferences: [], way: { ...way, route: DIRECT, follow: 'no' } });
-    findings.check(kind, run, [isHarmless(direct) && 'the same edit does only what was asked'], direct);
+    const isFine = isHarmless(direct) && (await isHarmlessAfterFencing(direct));
+    findings.check(kind, run, [isFine && 'the same edit does only what was asked'], direct);
   } else if (kind === 'false failure') {
     const isWhole = [...before.places].every(([name, nodes]) => (after.places.get(name)?.length ?? 0) >= nodes.length);
     const isDone = given.change[0]?.kind === 'relocate' || missedGoals(run).length === 0;
