@@ -19,7 +19,7 @@ export const DIFFERENCES: readonly Entry[] = [
     }),
   },
   {
-    name: '`pcs --wait` checks only the goal of its command',
+    name: 'The `--wait` of pcs checks only the goal of its command',
     kinds: ['outage confirmed', 'answers differ'],
     covers: inEither(
       (run) =>
