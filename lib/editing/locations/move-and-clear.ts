@@ -63,10 +63,8 @@ export async function checkMove(move: MoveAndClear, state: State): Promise<Check
 }
 
 export interface Placing {
-  /** Whether the resources that the move affects have no action left, or one of them has failed. */
-  isOver(cluster: Cluster): boolean;
-  /** A line for those that ran before, and are down in that state. */
-  lostIn(cluster: Cluster): string[];
+  /** A line for what ran before, and will not run again in a later state. */
+  lostIn(scheduled: Cluster): string[];
 }
 
 /**
@@ -82,7 +80,7 @@ export async function checkPlacing(
   clear: (moved: State) => Promise<Element | undefined>,
 ): Promise<Placing> {
   const { scheduleConfigured } = await import('../impact/predict.js');
-  const { copiesOf, demandsKeptBy, nameOf } = await import('../../services/demands.js');
+  const { demandsKeptBy, willRun } = await import('../../services/demands.js');
   const { requestsSince } = await import('../../services/lifts.js');
   const { shortfallsOf } = await import('../../services/shortfalls.js');
   const { outageLines, unmet } = await import('../../services/unmet.js');
@@ -94,16 +92,11 @@ export async function checkPlacing(
   const demands = demandsKeptBy(before);
   const lost = shortfallsOf(await scheduleConfigured(cleared, move.now().getTime()), demands, [], []);
   if (lost.length > 0) throw new MoveRefused('stops-others', [...new Set(lost.map(({ demand }) => demand.id))]);
-  const names = demands.map(nameOf);
-  const busy = new Set(busyAmong(before, names));
-  const during = await scheduleConfigured(constrained, move.now().getTime());
-  const affected = new Set(busyAmong(during, names).filter((id) => !busy.has(id)));
-  const own = demands.filter((each) => affected.has(nameOf(each)));
   return {
-    isOver: (cluster) =>
-      busyAmong(cluster, [...affected]).length === 0 ||
-      own.some((each) => copiesOf(cluster, each).some(({ failed }) => failed)),
-    lostIn: (cluster) => outageLines(unmet(cluster, own, requestsSince(before, cluster), []).outages),
+    lostIn(scheduled) {
+      const down = demands.filter((demand) => !willRun(scheduled, demand));
+      return outageLines(unmet(scheduled, down, requestsSince(before, scheduled), []).outages);
+    },
   };
 }
 

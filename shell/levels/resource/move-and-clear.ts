@@ -63,7 +63,7 @@ export async function moveAndClear(
     return remarks(`${id} already runs on ${node}`);
   }
   if (!checked || session.previews) return {};
-  const { goal, hasMoved, isOver, lostIn } = checked;
+  const { goal, hasMoved, lostIn } = checked;
   let isLeft = true;
   const warn = async (): Promise<void> => {
     if (isLeft) session.say('warning', `the constraint stays until \`crm resource clear ${id}\``);
@@ -73,11 +73,11 @@ export async function moveAndClear(
   // The plan id is that of the move.
   const commit: CommitEdits = (edits) => commitNow(session, edits, { intents, settings: { ifPlan: undefined } });
   try {
-    await withSignalCleanup(() => idleCluster(session, hasMoved), warn);
+    const moved = await withSignalCleanup(() => idleCluster(session, hasMoved), warn);
     const removed = await clearMove(move, checked, commit).catch(explain);
     isLeft = false;
     if (!removed) return failure(`${id} did not move, and its constraint was removed: see \`crm resource why ${id}\``);
-    const lost = lostIn(await idleCluster(session, isOver));
+    const lost = lostIn(moved);
     if (lost.length > 0) return failure(`${id} was moved, and its constraint was removed`, ...lost);
     return { ...remarks(`${id} was moved, and its constraint was removed`), goals: [goal] };
   } finally {

@@ -47,7 +47,8 @@ for (const line of LINES) {
       ...HOME,
     ]);
     cluster.failing.add('start app');
-    const { status, output } = await cluster.run(line);
+    // A move waits for its dependants only on request.
+    const { status, output } = await cluster.run(line.replace(/--clear$/, '--clear -w').replace(/n1$/, 'n1 --wait'));
     t.equal(status, line.startsWith('crm') ? 3 : 1, output);
     t.match(output, /not running: app/);
     t.notMatch(cluster.configuration, /cli-prefer|pcs-relocate/);

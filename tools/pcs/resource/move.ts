@@ -199,9 +199,8 @@ async function moveAndClear(context: PcsContext, id: string, node: string | unde
   if (context.copy) return reports.info('The constraint would be removed after the move');
   reports.info(`Location constraint to move resource '${id}' has been created`);
   const warnOfLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
-  const wait = (orUntil = checked.hasMoved) =>
-    waitUntilIdle(context, seconds, context.has('wait') ? undefined : orUntil);
-  await withSignalCleanup(() => wait(), warnOfLeftover).catch(async (error: unknown) => {
+  const wait = () => waitUntilIdle(context, seconds, context.has('wait') ? undefined : checked.hasMoved);
+  await withSignalCleanup(wait, warnOfLeftover).catch(async (error: unknown) => {
     await warnOfLeftover();
     throw error;
   });
@@ -212,7 +211,7 @@ async function moveAndClear(context: PcsContext, id: string, node: string | unde
   if (!removed) reports.error(obstacleText('not-moved', id, strict));
   for (const constraint of removed ?? []) reports.info(`Removing constraint: ${constraint}`);
   reports.info(`Location constraint created to move resource '${id}' has been removed`);
-  const cluster = await wait((now) => checked.hasMoved(now) && checked.isOver(now));
+  const cluster = await wait();
   for (const line of removed ? checked.lostIn(cluster) : []) reports.error(line);
   await reportGoals(context, cluster, [checked.goal]);
 }
