@@ -54,7 +54,8 @@ export async function refusePlannedOutage(edits: Edits, impact: Impact, client: 
     names.map((name) => (thinned.includes(name) ? `instances of ${name}` : name)),
     MAX_NAMED,
   );
-  const hint = thinned.length > 0 ? ['to run fewer instances on purpose, lower clone-max in the same change'] : [];
+  const hint =
+    thinned.length > 0 ? ['to run fewer instances on purpose, lower clone-max or replicas in the same change'] : [];
   const refusal = `--rollback-on-failure refuses a change that would leave ${down} down; nothing was changed`;
   throw new CibError('EINVAL', refusal, {}, [...causes, ...hint]);
 }

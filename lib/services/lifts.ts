@@ -69,8 +69,11 @@ export function* waitsIn({ options, nodes, resources }: Cluster): Iterable<Lift>
   for (const resource of withinAll(resources)) if (!resource.removed) yield* resourceWaits(resource);
 }
 
-const namesNode = (location: Element): boolean =>
-  location.has('node') || location.some((part) => part.get('attribute') === '#uname' && part.get('operation') === 'eq');
+function namesNodes(location: Element): boolean {
+  const expressions = [...location.walk()].filter(({ name }) => name === 'expression');
+  const isName = (each: Element): boolean => each.get('attribute') === '#uname' && each.get('operation') === 'eq';
+  return location.has('node') || (expressions.length > 0 && expressions.every(isName));
+}
 
 /** The limits of a clone are meta attributes, and those of a bundle are attributes of its container. */
 function limitsOf(resource: Resource | undefined): Record<string, number> {
@@ -114,7 +117,7 @@ export function* requestsSince(before: Cluster, after: Cluster): Iterable<Lift> 
   for (const id of new Set([...then.keys(), ...now.keys()])) {
     const former = then.get(id);
     const present = now.get(id);
-    if ((former && present && equal(former, present)) || !namesNode(present ?? (former as Element))) continue;
+    if ((former && present && equal(former, present)) || !namesNodes(present ?? (former as Element))) continue;
     const apply: Lift['apply'] = (copy) => {
       copy.element(id)?.remove();
       if (former) copy.configured('constraints')?.append(former.clone());

@@ -17,7 +17,7 @@ import { overrideMeta, sectionIn } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { unpackWithConstraints } from '../../scheduler/dependencies/dependencies.js';
-import { instancesNamed, nodesByRole } from '../../services/presence.js';
+import { nodesByRole } from '../../services/presence.js';
 import { foresee } from '../holds/foresee.js';
 import { freeId } from '../workspace/meta.js';
 import { checkPlacing, MoveRefused, type Placing } from './move-and-clear.js';
@@ -27,8 +27,6 @@ export interface PreferredPlace {
   readonly id: string;
   readonly node: string;
   readonly isPromoted: boolean;
-  /** A preference only ties with an infinite stickiness, so the resource is also banned from the nodes that it leaves. */
-  readonly leaves?: readonly string[];
 }
 
 const idsIn = (cib: Element): Set<string> => new Set([...cib.walk()].flatMap(({ id }) => id ?? []));
@@ -79,13 +77,7 @@ export async function preferredPlaces(
     resource !== undefined && (ids.length === 0 || ids.includes(resource.xml.id ?? '') || isChosen(resource.parent));
   const primitives = primitivesOf(wanted).filter(isChosen);
   const subjects = new Set(primitives.map((each) => (bundleOf(each) ?? cloneOf(each) ?? each).id));
-  return [...subjects].flatMap((id) => {
-    const places = placesOf(wanted, id);
-    const isStuck = withinAll(instancesNamed(present, id)).some(({ stickiness }) => stickiness >= INFINITY_SCORE);
-    const left = placesOf(present, id).filter(({ node }) => isStuck && !places.some((each) => each.node === node));
-    const leaves = left.map(({ node }) => node);
-    return places.filter((place) => !isAt(present, place)).map((place, at) => (at ? place : { ...place, leaves }));
-  });
+  return [...subjects].flatMap((id) => placesOf(wanted, id)).filter((place) => !isAt(present, place));
 }
 
 function placesOf(cluster: Cluster, id: string): PreferredPlace[] {
@@ -106,12 +98,16 @@ export const isAt = (cluster: Cluster, { id, node, isPromoted }: PreferredPlace)
 /** @param promoted the name of that role in the CIB's schema */
 export function constraintsFor(cib: Element, places: readonly PreferredPlace[], promoted: string): Element[] {
   const used = idsIn(cib);
-  const location = (rsc: string, attributes: Record<string, string>): Element =>
-    new Element('rsc_location', { id: freeId(`${RELOCATE_PREFIX}${rsc}`, used), rsc, ...attributes });
-  return places.flatMap(({ id, node, isPromoted, leaves = [] }) => [
-    location(id, { score: 'INFINITY', node, ...(isPromoted && { role: promoted }) }),
-    ...leaves.map((left) => location(id, { score: '-INFINITY', node: left })),
-  ]);
+  return places.map(
+    ({ id: rsc, node, isPromoted }) =>
+      new Element('rsc_location', {
+        id: freeId(`${RELOCATE_PREFIX}${rsc}`, used),
+        rsc,
+        score: 'INFINITY',
+        node,
+        ...(isPromoted && { role: promoted }),
+      }),
+  );
 }
 
 /**
@@ -139,7 +135,7 @@ export const placeText = ({ id, node, isPromoted }: PreferredPlace): string =>
 /**
  * Simulates a relocation, as a move is.
  * @param base a CIB with its status
- * @throws CibError `ECANCELED` if a resource would not arrive, or another would stay down
+ * @throws CibError `ECANCELED` if no resource would arrive, or another would stay down
  */
 export async function checkRelocation(
   client: CibClient,
@@ -150,11 +146,7 @@ export async function checkRelocation(
 ): Promise<Placing> {
   const cib = base.clone();
   for (const constraint of constraintsFor(cib, places, promoted)) sectionIn(cib, 'constraints')?.append(constraint);
-  let missed = places;
-  const isReached = (cluster: Cluster): boolean => {
-    missed = places.filter((place) => !isAt(cluster, place));
-    return missed.length === 0;
-  };
+  const isReached = (cluster: Cluster): boolean => places.some((place) => isAt(cluster, place));
   return checkPlacing({ client, now: () => now }, base, cib, isReached, async (moved) =>
     withoutPlacing(moved.cib),
   ).catch((error: unknown) => {
@@ -162,7 +154,7 @@ export async function checkRelocation(
     const problem =
       error.obstacle === 'stops-others'
         ? `leave ${error.others.join(', ')} down`
-        : `not get ${missed.map(placeText).join(', ')}`;
+        : `not get ${places.map(placeText).join(', ')}, as when the stickiness is INFINITY`;
     throw new CibError('ECANCELED', `the relocation would ${problem}; nothing was changed`);
   });
 }

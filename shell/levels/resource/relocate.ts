@@ -71,7 +71,7 @@ export const RELOCATE = command({
   name: 'relocate',
   later: true,
   summary: 'Return resources to their preferred nodes',
-  help: 'Moves the resources, by default all, to where their constraints would place them without stickiness, as after a node has returned. A resource that prefers no node stays. The command is refused if a simulation shows that a resource would not arrive, or that another would stay down. It waits for the moves, and leaves no constraint.',
+  help: 'Moves the resources, by default all, to where their constraints would place them without stickiness, as after a node has returned. A resource that prefers no node stays. The command is refused if a simulation shows that no resource would arrive, or that one would stay down. It waits for the moves, and leaves no constraint.',
   examples: ['relocate --dry-run', 'relocate web'],
   effect: 'edits',
   grammar: selection({ isOptional: true }),

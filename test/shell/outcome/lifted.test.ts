@@ -27,6 +27,11 @@ for (const { site = BASE, setting = [], change, down } of [
   },
   { change: ['colocation x inf: agents db'], down: /only 1 of 2 instances running: agent/ },
   { change: ['location l agents rule -inf: #uname ne n1 and #uname ne nn2'], down: /only 1 of 2/ },
+  {
+    setting: [link('n1', 1)],
+    change: ['location l agents rule -inf: #uname eq n9 or not_defined link'],
+    down: /only 1 of 2/,
+  },
   { change: ['location l1 agents -inf: n1', 'location l2 agents -inf: n2'], down: /not running: agent/ },
   { site: UNIQUE, change: ['location l ips rule -inf: #uname ne n1'], down: /not running: ip:\d/ },
   { site: STATEFUL, change: ['location l pgs -inf: n1'], down: /not promoted: pg/ },

@@ -30,12 +30,10 @@ for (const line of LINES) {
     t.equal(cluster.configuration, before);
   });
 
-  t.test(`${line} moves a resource with an infinite stickiness, or changes nothing`, async (t) => {
+  t.test(`${line} is refused if the stickiness is infinite`, async (t) => {
     const { cluster } = await displaced(t, [`primitive web ${DUMMY} meta resource-stickiness=INFINITY`, ...HOME]);
     const before = cluster.configuration;
-    const isRelocation = line.includes('relocate');
-    t.match(await cluster.run(line), { status: isRelocation ? 0 : 1 });
-    t.same([...cluster.running], [isRelocation ? 'web@n1' : 'web@n2']);
+    t.match(await cluster.run(line), { status: 1 });
     t.equal(cluster.configuration, before);
   });
 
@@ -90,4 +88,13 @@ t.test('a command of two commits does not advise to undo the second', async (t) 
   t.equal(status, 3);
   t.match(output, /was written, but failed/);
   t.notMatch(output, 'cib undo');
+});
+
+t.test('an infinite stickiness does not keep other resources from being relocated', async (t) => {
+  const stuck = [`primitive db ${DUMMY} meta resource-stickiness=INFINITY`, 'location own db 100: n1'];
+  const away = ['location away web inf: n2', 'location off db inf: n2'];
+  const lines = [`primitive web ${DUMMY}`, ...HOME, ...stuck, ...away];
+  const { cluster } = await deployed(t, lines, ['configure delete away off']);
+  t.match(await cluster.run('crm resource relocate'), { status: 3, output: /not db running on n1/ });
+  t.same([...cluster.running].sort(), ['db@n2', 'web@n1']);
 });
