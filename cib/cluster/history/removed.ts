@@ -20,6 +20,8 @@ export function removedResource(cluster: Cluster, id: string, entry: Element): R
     const node: Node = findNode(cluster, id) ?? createNode(cluster, id, id, 'remote');
     linkRemoteNode(resource);
     node.shutdown = true;
+    // Its state may be purged already, and it does not await a first contact.
+    if (cluster.safeguards && !node.seen) node.unclean = false;
   }
   resource.removedContained = entry.has('container');
   resource.removed = true;
