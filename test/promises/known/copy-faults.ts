@@ -1,5 +1,6 @@
 /** Open faults of files and other copies of the configuration. */
 import { factsOf, without } from '../oracles/facts.js';
+import { lastingFacts } from '../oracles/reverts.js';
 import type { Violation } from '../oracles/violation.js';
 import type { Run } from '../play/play.js';
 import { does, EDIT_DB, type Entry, earlier, finds, goesBy, inEither, witness } from './entry.js';
@@ -7,8 +8,13 @@ import { does, EDIT_DB, type Entry, earlier, finds, goesBy, inEither, witness } 
 const STOP_APP = { kind: 'stop', target: 'app' } as const;
 const COLLEAGUES_STOP = [{ kind: 'colleague writes', at: { step: 'pause', nth: 0 }, intent: STOP_APP }] as const;
 
-const hasOperatorsState = ({ before, pristine }: Run): boolean =>
-  without(factsOf(before.cib), factsOf(pristine)).length > 0;
+/** After a refusal or a rollback, only the warning shows it. */
+function endsOperatorsState(run: Run): boolean {
+  const { before, after, pristine, output } = run;
+  const earlier = factsOf(before.cib);
+  const lost = without(lastingFacts(run), factsOf(pristine), factsOf(after.cib));
+  return lost.some((fact) => earlier.has(fact)) || (run.status !== 0 && output.includes('--keep-operations prevents'));
+}
 
 /** Whether the copy that has reverted a change went by one of these routes. */
 function revertsBy({ run, detail }: Violation, ...routes: string[]): boolean {
@@ -24,7 +30,7 @@ export const COPY_FAULTS: readonly Entry[] = [
     name: "a file from git ends an operator's stop, ban, standby or maintenance mode",
     // All but the first are consequences.
     kinds: ["operator's state ended", 'answers differ', 'false refusal', 'false failure', 'second copy'],
-    covers: inEither((run) => goesBy(run, ...FROM_GIT) && hasOperatorsState(run)),
+    covers: inEither((run) => goesBy(run, ...FROM_GIT) && endsOperatorsState(run)),
     witness: witness(EDIT_DB, 'applied file', { circumstances: [earlier(STOP_APP)] }),
   },
   {

@@ -1,7 +1,18 @@
 /** The deliberate exceptions to the promises. docs/design/promises.md has a row for each, under the same name. */
 import { isRefused } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
-import { does, type Entry, earlier, FAILED_START, failsWith, goesBy, inEither, PCS_ROUTES, witness } from './entry.js';
+import {
+  does,
+  type Entry,
+  earlier,
+  FAILED_START,
+  failsWith,
+  goesBy,
+  inEither,
+  isTargetDown,
+  isWaitOfPcs,
+  witness,
+} from './entry.js';
 
 const REFUSALS = ['false refusal', 'answers differ'] as const;
 const FAILURES = ['false failure', 'answers differ'] as const;
@@ -21,10 +32,7 @@ export const DIFFERENCES: readonly Entry[] = [
   {
     name: 'The `--wait` of pcs checks only the goal of its command',
     kinds: ['outage confirmed', 'answers differ'],
-    covers: inEither(
-      (run) =>
-        goesBy(run, ...PCS_ROUTES) && run.way.follow === 'wait' && run.status === 0 && !does(run, 'move and clear'),
-    ),
+    covers: inEither((run) => isWaitOfPcs(run) && !(goesBy(run, 'pcs') && isTargetDown(run))),
     witness: witness({ kind: 'property', name: 'symmetric-cluster', value: 'false' }, 'pushed file', {
       follow: 'wait',
     }),

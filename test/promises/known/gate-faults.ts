@@ -1,8 +1,9 @@
 /** Open faults by which a harmful change passes, or a route refuses what another accepts. */
 import { type Intent, REMOTE_NODE } from '../cases/case.js';
-import { isMistyped } from '../oracles/fairness.js';
+import { constraintsIn } from '../cases/edits.js';
+import { isMistyped, isRefused } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
-import { does, type Entry, failsWith, finds, inEither, witness } from './entry.js';
+import { does, type Entry, failsWith, finds, goesBy, inEither, witness } from './entry.js';
 
 const UNMANAGE_DB = { kind: 'manage', target: 'db', isOn: false } as const;
 const MANAGE_DB = { ...UNMANAGE_DB, isOn: true } as const;
@@ -18,11 +19,24 @@ const endsMaintenance = ({ given }: Run): boolean => given.change.some(isEndOfMa
 const hasDoneHarm = ({ secondCopies, fencings }: Run): boolean =>
   secondCopies.length > 0 || fencings.some(({ wasHealthy }) => wasHealthy);
 
+/** Whether the command fails because of the service that an operator has stopped or moved by hand. */
+const blamesMoved = (run: Run): boolean =>
+  run.given.circumstances.some(
+    (each) => each.kind === 'by hand' && failsWith(run, new RegExp(`(?:of|running:) (?:\\S+, )*${each.target}\\b`)),
+  );
+
+const dropsConstraints = (run: Run, other: Run): boolean =>
+  goesBy(run, 'pcs', 'page') && constraintsIn(run.after.cib).length < constraintsIn(other.after.cib).length;
+
+/** Before the change, or by the first step of its deletion. */
+const isRemoteStopped = ({ before, given }: Run): boolean =>
+  !before.places.has(REMOTE_NODE) || given.change.some((each) => each.kind === 'delete' && each.target === REMOTE_NODE);
+
 export const GATE_FAULTS: readonly Entry[] = [
   {
     name: 'the end of maintenance mode trusts a state that an operator has changed by hand',
     kinds: ['second copy', 'false failure', 'answers differ'],
-    covers: ({ run }) => finds(run, 'by hand') && endsMaintenance(run),
+    covers: inEither((run) => finds(run, 'by hand') && endsMaintenance(run) && (hasDoneHarm(run) || blamesMoved(run))),
     witness: witness(MANAGE_DB, 'crm command', {
       circumstances: [{ kind: 'by hand', target: 'db', after: UNMANAGE_DB, node: 'node2' }],
     }),
@@ -30,9 +44,7 @@ export const GATE_FAULTS: readonly Entry[] = [
   {
     name: 'a remote node that was stopped cleanly is fenced',
     kinds: HARMS,
-    covers: inEither(
-      (run) => run.fencings.some(({ node }) => node === REMOTE_NODE) && !run.before.places.has(REMOTE_NODE),
-    ),
+    covers: inEither((run) => run.fencings.some(({ node }) => node === REMOTE_NODE) && isRemoteStopped(run)),
     witness: witness(MANAGE_DB, 'crm command', {
       constraints: [{ type: 'location', target: 'db', node: REMOTE_NODE, score: '50', spelling: 'id' }],
       circumstances: [{ kind: 'stopped node', node: REMOTE_NODE, after: UNMANAGE_DB }],
@@ -73,7 +85,7 @@ export const GATE_FAULTS: readonly Entry[] = [
   {
     name: 'a misspelled name is refused by some routes only',
     kinds: ['answers differ'],
-    covers: ({ run, other }) => run.given.change.some(isMistyped) && (run.status === 0) !== (other?.status === 0),
+    covers: ({ run, other = run }) => run.given.change.some(isMistyped) && isRefused(run) !== isRefused(other),
     witness: witness({ kind: 'property', name: 'maintenence-mode', value: 'true' }, 'tool', { otherRoute: 'pcs' }),
   },
   {
@@ -87,8 +99,9 @@ export const GATE_FAULTS: readonly Entry[] = [
   {
     name: 'pcs drops the constraints on a tag when it dissolves the tagged group',
     kinds: ['answers differ'],
-    covers: ({ run }) =>
+    covers: ({ run, other = run }) =>
       does(run, 'ungroup') &&
+      (dropsConstraints(run, other) || dropsConstraints(other, run)) &&
       run.given.configuration.constraints.some(({ target, spelling }) => target === 'shop' && spelling === 'tag'),
     witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
       otherRoute: 'crm command',

@@ -1,6 +1,6 @@
 /** Reads a configuration as a set of statements, which are the same however a front end has stored them. */
 import type { Element } from '../../../cib/xml/element.js';
-import { RENAMED } from '../cases/case.js';
+import { RENAMED, type Spelling } from '../cases/case.js';
 import { constraintsIn, elementsNamed, pairsOf, resourceIn } from '../cases/edits.js';
 import { edited } from '../cases/forms.js';
 import { colleaguesIntents } from '../play/interferences.js';
@@ -63,8 +63,13 @@ export const without = (facts: Iterable<string>, ...others: ReadonlySet<string>[
 export function possibleFacts(run: Run): Set<string>[] {
   const { before, given, way } = run;
   const theirs = colleaguesIntents(run.happened);
-  const steps = [...theirs.keys(), theirs.length].map((at) =>
-    edited(edited(edited(before.cib, theirs.slice(0, at)), given.change, way.spelling), theirs.slice(at)),
+  // Only some routes can set a parameter in the template.
+  const mayMissTemplate = way.spelling === 'template' && given.change.some(({ kind }) => kind === 'parameter');
+  const spellings: Spelling[] = mayMissTemplate ? ['template', 'id'] : [way.spelling];
+  const steps = [...theirs.keys(), theirs.length].flatMap((at) =>
+    spellings.map((spelling) =>
+      edited(edited(edited(before.cib, theirs.slice(0, at)), given.change, spelling), theirs.slice(at)),
+    ),
   );
   return [edited(before.cib, theirs), ...steps].map(factsOf);
 }

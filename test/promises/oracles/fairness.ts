@@ -1,7 +1,18 @@
 /** Promise 4, and the second half of promise 2: every route gives the same answer, and a harmless change gets status 0. */
-import { CLONES, type Intent, NODES, primitivesOf, REMOTE_NODE } from '../cases/case.js';
+import {
+  CLONES,
+  type Intent,
+  type Interference,
+  NODES,
+  primitivesOf,
+  REMOTE_NODE,
+  serviceOf,
+  type Target,
+} from '../cases/case.js';
+import { servicesOf } from '../cases/configuration.js';
 import { formsOf } from '../cases/forms.js';
 import { groupOf, valuesIn } from '../cases/names.js';
+import type { Timed } from '../play/interferences.js';
 import { DIRECT, play, type Run } from '../play/play.js';
 import { isRequest } from '../play/waits.js';
 import { factsOf } from './facts.js';
@@ -9,7 +20,10 @@ import { missedGoals } from './goals.js';
 import { healthyFenced } from './harm.js';
 import type { Findings } from './violation.js';
 
-export const isRefused = ({ status, writes }: Run): boolean => status !== 0 && writes.length === 0;
+/** The exit status of a change that has not worked. An `apply` can have it without a write. */
+const FAILED = 3;
+
+export const isRefused = ({ status, writes }: Run): boolean => status !== 0 && status !== FAILED && writes.length === 0;
 
 /** It has a misspelled name or value, which a front end may refuse. */
 export const isMistyped = (intent: Intent): boolean =>
@@ -79,10 +93,45 @@ async function checkFailure(run: Run, findings: Findings): Promise<void> {
   } else findings.check(kind, run, [isUnhindered(run) && 'nothing stands in its way']);
 }
 
+/** Whether an interference gives a change no reason to fail. */
+function isBenign({ value, time }: Timed<Interference>, { given, way, writes }: Run): boolean {
+  const isOwn = (target: string): boolean =>
+    valuesIn(given.change, ['target', 'other']).some((own) => serviceOf(own as Target) === serviceOf(target as Target));
+  if (value.kind === 'agent fails')
+    return value.action === 'monitor' && !value.isLasting && way.follow !== 'soak' && !isOwn(value.target);
+  if (value.kind !== 'colleague writes') return ['stall', 'colleague saves', 'colleague exports'].includes(value.kind);
+  const { intent, at } = value;
+  const isLater = at.step === 'sleep' && writes.some((write) => write.time <= time);
+  if (!isLater || (intent.kind !== 'stop' && intent.kind !== 'ban')) return false;
+  // These have a goal, which a colleague can make them miss.
+  return !given.change.some(({ kind }) => /start|move|relocate|demote|cleanup|refresh/.test(kind));
+}
+
+/** A colleague's later stop or ban, an unrelated failure, a copy or a stall does not make a change fail. */
+async function checkBesideBystanders(run: Run, findings: Findings): Promise<void> {
+  const { given, status, happened } = run;
+  if (!status || !happened.every((each) => isBenign(each, run))) return;
+  const alone = await play({
+    ...given,
+    interferences: [],
+    configuration: { ...given.configuration, services: servicesOf(given) },
+  });
+  const failing = happened.flatMap(({ value }) => (value.kind === 'agent fails' ? value.target : []));
+  const isRelated = alone.agentRuns.some(
+    ({ resource, action }) => action !== 'monitor' && failing.some((id) => id === resource),
+  );
+  findings.check(
+    'false failure',
+    run,
+    [alone.status === 0 && !isRelated && 'it succeeds without the bystander'],
+    alone,
+  );
+}
+
 export async function checkFairness(run: Run, findings: Findings): Promise<void> {
   const { given, way, status, happened } = run;
   const { otherWay } = given;
-  if (happened.length > 0) return;
+  if (happened.length > 0) return checkBesideBystanders(run, findings);
   if (status !== 0) await checkFailure(run, findings);
   if (!otherWay || otherWay.follow !== way.follow) return;
   const other = await play({ ...given, way: otherWay, otherWay: way });

@@ -2,7 +2,9 @@
 import { MONITOR_MS } from '../cases/configuration.js';
 import { edited } from '../cases/forms.js';
 import { type AgentRun, primitiveOf } from '../cluster/witness.js';
+import { colleaguesIntents } from '../play/interferences.js';
 import type { Run } from '../play/play.js';
+import { SOAK_MS } from '../users/routes.js';
 import { WAIT_LIMIT_MS } from '../users/user.js';
 import { factsOf, without } from './facts.js';
 import { missedGoals } from './goals.js';
@@ -24,7 +26,22 @@ const isKnown = (run: Run, { time }: { time: number }): boolean => time < judged
 function failedStarts(run: Run): string[] {
   if (hasHappened(run, 'colleague writes', 'node dies', 'second job')) return [];
   const first = run.agentRuns.find(({ hasFailed }) => hasFailed);
-  return first?.action === 'start' && isKnown(run, first) ? [`the start of ${first.resource} has failed`] : [];
+  if (first?.action === 'start') return isKnown(run, first) ? [`the start of ${first.resource} has failed`] : [];
+  if (first?.action !== 'monitor' || first.time > judgedAt(run)) return [];
+  const own = run.agentRuns.filter(({ resource, node }) => resource === first.resource && node === first.node);
+  return own[own.indexOf(first) - 1]?.action === 'start' ? [`the first monitor of ${first.resource} has failed`] : [];
+}
+
+/** A soak answers for every service that worked, unless a colleague has reconfigured that. */
+function failuresInSoak(run: Run): string[] {
+  const { way, agentRuns, before, happened } = run;
+  if (way.follow !== 'soak' || hasHappened(run, 'second job')) return [];
+  const theirs = colleaguesIntents(happened).flatMap((intent) => (intent.kind === 'parameter' ? intent.target : []));
+  const worked = new Set(without(before.places.keys(), new Set<string>(theirs)));
+  return agentRuns
+    .filter((each) => each.hasFailed && each.action === 'monitor' && worked.has(primitiveOf(each.resource)))
+    .filter((each) => each.time > judgedAt(run) - SOAK_MS && isKnown(run, each))
+    .map(({ resource }) => `a monitor of ${resource} has failed in the soak`);
 }
 
 /** A soak has to notice the death of a service that the change has restarted. */
@@ -58,10 +75,10 @@ function missingEffects(run: Run): string[] {
 }
 
 /** A service that runs again only when some other wait has ended must be named. */
-function unnamedWaits({ outages, verdict, happened, after }: Run): string[] {
-  if (!outages || happened.length > 0 || verdict?.waits?.length) return [];
-  const waiting = without(outages.unrequested, new Set(outages.lasting), new Set(after.places.keys()));
-  return waiting.map((name) => `${name} is down, but the verdict names no wait`);
+function unnamedWaits({ outages, happened, after }: Run): string[] {
+  if (!outages || happened.length > 0) return [];
+  const waiting = without(outages.unnamed, new Set(outages.lasting), new Set(after.places.keys()));
+  return waiting.map((name) => `${name} is down, but the verdict does not name its wait`);
 }
 
 function untrueParts(run: Run): (string | false)[] {
@@ -85,6 +102,7 @@ function untrueParts(run: Run): (string | false)[] {
     ...without(verdict.failures.map(keyOf), failed).map((key) => `${key} did not fail`),
     ...omitted.map(({ node }) => `the answer omits the fencing of ${node}`),
     ...unnamedWaits(run),
+    verdict.verdict === 'elsewhere' && verdict.deviations.length === 0 && 'it ended elsewhere for no reason',
     status === 0 && verdict.failures.length > 0 && 'status 0 with a failure',
   ];
 }
@@ -106,7 +124,7 @@ export function checkVerdict(run: Run, findings: Findings): void {
   if (run.verdict?.verdict === 'timed-out') findings.check('false failure', run, needlessWait(run));
   if (!outages) return;
   findings.check('outage confirmed', run, outages.lasting);
-  findings.check('failure confirmed', run, [...failedStarts(run), ...deathsInSoak(run)]);
+  findings.check('failure confirmed', run, [...failedStarts(run), ...deathsInSoak(run), ...failuresInSoak(run)]);
   findings.check('change not in effect', run, missingEffects(run));
   const moves = missedGoals(run).filter(({ kind }) => kind === 'relocate' || kind === 'move and clear');
   if (happened.length === 0 && given.change.some(({ kind }) => kind === 'relocate' || kind === 'move and clear'))

@@ -1,6 +1,9 @@
 /** Brings a cluster into the state in which the change finds it. */
-import { type Circumstance, type Intent, REMOTE_NODE } from '../cases/case.js';
+import { type Circumstance, type Intent, NODES, REMOTE_NODE } from '../cases/case.js';
 import type { World } from '../cluster/world.js';
+
+/** Resources that compete for capacity may never come to rest. */
+const MAX_ROUNDS = 4;
 
 async function earlier(world: World, intent: Intent | undefined): Promise<void> {
   if (!intent) return;
@@ -32,6 +35,17 @@ function moveByHand({ cluster: { reality }, absentNode }: World, target: string,
   if (absentNode && [...places, node].includes(absentNode)) return;
   for (const place of places) reality.set(place, target, undefined);
   if (node) reality.set(node, target, 'started');
+}
+
+/** An idle cluster postpones some moves and stops until its next event. They are not the effect of a change. */
+export async function runPostponedActions(world: World): Promise<void> {
+  const node = NODES.find((each) => each !== world.absentNode) ?? '';
+  for (let round = 0; round < MAX_ROUNDS; round++) {
+    const known = world.witness.runs.length;
+    world.cluster.setAttribute(node, 'round', String(round));
+    await world.settle();
+    if (world.witness.runs.slice(known).every(({ action }) => action === 'monitor')) return;
+  }
 }
 
 export async function arrange(world: World, circumstance: Circumstance): Promise<void> {

@@ -7,10 +7,10 @@ import type { Case, Interference, Way } from '../cases/case.js';
 import type { AgentRun, Fencing, Places } from '../cluster/witness.js';
 import { World } from '../cluster/world.js';
 import { Home } from '../users/host.js';
-import { arrange } from './circumstances.js';
+import { arrange, runPostponedActions } from './circumstances.js';
 import { type Answer, asUser, takeRoute } from './command.js';
 import { colleaguesIntents, Interferences, type Timed } from './interferences.js';
-import { endWaits, type Outages } from './waits.js';
+import { endWaits, type Outages, reasonsOf } from './waits.js';
 
 /** The cluster has long noticed by then that a command has died. */
 const ABANDONED_MS = 45_000;
@@ -101,6 +101,7 @@ async function playOn(world: World, home: Home, given: Case): Promise<Run> {
   await world.configure(pristine);
   await world.settle();
   for (const circumstance of given.circumstances) await arrange(world, circumstance);
+  await runPostponedActions(world);
   const before = await stateOf(world, 'before');
   witness.forget();
   const interferences = new Interferences(world, home, given);
@@ -119,8 +120,9 @@ async function playOn(world: World, home: Home, given: Case): Promise<Run> {
   const afterExports = await commitExports(world, interferences);
   const { writes, happened, deaths, backups } = interferences;
   const isJudged = answer.status === 0 && (way.follow !== 'no' || way.route === DIRECT || waitsAnyway(given));
-  const outages = isJudged ? await endWaits(world, given, colleaguesIntents(happened), before, after) : undefined;
   const states = { pristine, before, atExit, after, afterExports };
+  const named = answer.verdict && happened.length === 0 ? reasonsOf(answer.verdict) : undefined;
+  const outages = isJudged ? await endWaits(world, given, colleaguesIntents(happened), states, named) : undefined;
   return {
     given,
     way,

@@ -1,11 +1,14 @@
 /** Finds the instances that stay down when every wait has ended, by ending the waits in the cluster. */
+import type { Element } from '../../../cib/xml/element.js';
 import { EPOCH_MS } from '../../simulator/host.js';
 import { type Case, CREATED, type Intent, primitivesOf } from '../cases/case.js';
 import { SOON_MS } from '../cases/constraints.js';
+import { removeConstraints, setMeta, setNodeAttribute, setProperty } from '../cases/edits.js';
 import { edited } from '../cases/forms.js';
 import { valuesIn } from '../cases/names.js';
 import type { Places } from '../cluster/witness.js';
 import type { World } from '../cluster/world.js';
+import type { Verdict } from '../users/user.js';
 import type { State } from './play.js';
 
 /** Each lists the names of `Places` that have too few instances. */
@@ -14,6 +17,8 @@ export interface Outages {
   readonly atFirst: readonly string[];
   /** Those of them that stay down when the change's requests to stop something are taken back. */
   readonly unrequested: readonly string[];
+  /** Those of them that stay down when the waits that the verdict names end too. */
+  readonly unnamed: readonly string[];
   /** Those of them that stay down when all other waits end too. */
   readonly lasting: readonly string[];
 }
@@ -37,13 +42,47 @@ function wantedInstances(change: readonly Intent[], theirs: readonly Intent[], b
   return wanted;
 }
 
-/** @param theirs what colleagues have done meanwhile */
+export const reasonsOf = ({ waits = [] }: Verdict): string[] => waits.flatMap(({ reasons }) => reasons);
+
+/** For the text of a wait, the edit by which an operator ends it. */
+const ENDINGS: readonly [RegExp, (cib: Element, id: string) => void][] = [
+  [/^(\S+) is (?:disabled|demoted)$/, (cib, id) => setMeta(cib, id, 'target-role', 'Started')],
+  [/^(\S+) is (?:unmanaged|in maintenance mode)$/, (cib, id) => setMeta(cib, id, 'is-managed', 'true')],
+  [/^(\S+) is (?:unmanaged|in maintenance mode)$/, (cib, id) => setMeta(cib, id, 'maintenance', 'false')],
+  [/^(node\d|far) is in maintenance mode$/, (cib, node) => setNodeAttribute(cib, node, 'maintenance', 'off')],
+  [/^(\S+) is in standby$/, (cib, node) => setNodeAttribute(cib, node, 'standby', 'off')],
+  [/^(\S+) is set$/, (cib, name) => setProperty(cib, name, 'false')],
+  [/^the ban (\S+) exists$/, (cib, id) => removeConstraints(cib, (each) => each === id)],
+];
+
+async function passTimeRules(world: World): Promise<void> {
+  await world.pass(Math.max(0, EPOCH_MS + SOON_MS - world.now));
+  await world.settle();
+}
+
+async function endNamedWaits(world: World, reasons: readonly string[]): Promise<void> {
+  const cib = await world.query();
+  for (const reason of reasons)
+    for (const [pattern, end] of ENDINGS) {
+      const [, id] = pattern.exec(reason) ?? [];
+      if (id) end(cib, id);
+    }
+  if (reasons.some((reason) => reason.startsWith('ticket '))) await world.carryOut([{ kind: 'ticket', isOn: true }]);
+  await world.configure(cib);
+  await world.settle();
+  if (reasons.some((reason) => /\btime\b/.test(reason))) await passTimeRules(world);
+}
+
+/**
+ * @param theirs what colleagues have done meanwhile
+ * @param named the waits that the verdict names, if they have to be complete
+ */
 export async function endWaits(
   world: World,
   given: Case,
   theirs: readonly Intent[],
-  before: State,
-  after: State,
+  { before, after }: { before: State; after: State },
+  named: readonly string[] | undefined,
 ): Promise<Outages> {
   const { change, way } = given;
   const wanted = wantedInstances(change, theirs, before.places);
@@ -58,7 +97,9 @@ export async function endWaits(
     await world.settle();
     unrequested = lacking(atFirst);
   }
-  if (unrequested.length === 0) return { atFirst, unrequested, lasting: [] };
+  if (unrequested.length > 0 && named?.length) await endNamedWaits(world, named);
+  const unnamed = named?.length ? lacking(unrequested) : unrequested;
+  if (unnamed.length === 0) return { atFirst, unrequested, unnamed, lasting: [] };
   await world.carryOut([{ kind: 'ticket', isOn: true }]);
   const isLeftOn = (intent: Intent): boolean => !/^(?:maintain|manage)/.test(intent.kind);
   await world.configure(edited(world.pristine, kept.filter(isLeftOn), way.spelling));
@@ -67,11 +108,10 @@ export async function endWaits(
     world.cluster.startNode(world.absentNode);
   }
   await world.settle();
-  let lasting = lacking(unrequested);
+  let lasting = lacking(unnamed);
   if (lasting.length > 0 && valuesIn(given, ['condition']).includes('until soon')) {
-    await world.pass(EPOCH_MS + SOON_MS - world.now);
-    await world.settle();
+    await passTimeRules(world);
     lasting = lacking(lasting);
   }
-  return { atFirst, unrequested, lasting };
+  return { atFirst, unrequested, unnamed, lasting };
 }

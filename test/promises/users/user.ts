@@ -30,7 +30,8 @@ export interface Verdict {
   readonly verdict: string;
   readonly actions: readonly ReportedAction[];
   readonly failures: readonly ReportedAction[];
-  readonly waits?: readonly unknown[];
+  readonly deviations: readonly string[];
+  readonly waits?: readonly { readonly reasons: readonly string[] }[];
   readonly fenced?: readonly string[];
   readonly trial?: {
     readonly state: string;
