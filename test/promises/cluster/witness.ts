@@ -38,6 +38,8 @@ export class Witness {
   /** The nodes that are lost, or on which a stop has failed. */
   readonly unhealthy = new Set<string>();
   private doubled = new Set<string>();
+  /** These ran twice when the record began, so restarting either copy adds none. */
+  private inherited = new Set<string>();
 
   constructor(private readonly cluster: Cluster) {
     cluster.reality.onChange(() => this.lookForCopies());
@@ -57,6 +59,7 @@ export class Witness {
   /** Begins the record anew. */
   forget(): void {
     for (const list of [this.runs, this.fencings, this.secondCopies]) list.length = 0;
+    this.inherited = this.doubled;
   }
 
   noteFencing(node: string): void {
@@ -83,7 +86,8 @@ export class Witness {
     const places = this.placesBy((resource) => (resource.startsWith('worker') ? resource : primitiveOf(resource)));
     const doubled = [...places].filter(([name, nodes]) => nodes.length > 1 && !SHARED.test(name));
     for (const [name, nodes] of doubled)
-      if (!this.doubled.has(name)) this.secondCopies.push(`${name} on ${nodes.join(', ')}`);
+      if (!this.doubled.has(name) && !this.inherited.has(name))
+        this.secondCopies.push(`${name} on ${nodes.join(', ')}`);
     this.doubled = new Set(doubled.map(([name]) => name));
   }
 }

@@ -3,6 +3,7 @@ import { isRefused } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
 import {
   does,
+  EDIT_DB,
   type Entry,
   earlier,
   FAILED_START,
@@ -41,12 +42,33 @@ export const DIFFERENCES: readonly Entry[] = [
     name: 'A followed `apply` answers for all resources of its files',
     kinds: FAILURES,
     covers: inEither(
-      (run) => goesBy(run, 'applied file', 'library transaction') && failsWith(run, /still not running/),
+      (run) => goesBy(run, 'applied file', 'library transaction') && failsWith(run, /still (?:not running|blocked)/),
     ),
     witness: witness({ kind: 'describe', target: 'db' }, 'applied file', {
       follow: 'follow',
       constraints: [{ type: 'rule', target: 'app', condition: 'rak ne 1', score: '-INFINITY', spelling: 'id' }],
     }),
+  },
+  {
+    name: 'A file that renames a resource adds a new one',
+    kinds: FAILURES,
+    covers: inEither(
+      (run) =>
+        /file|transaction/.test(run.way.route) &&
+        run.given.change.some((each) => each.kind === 'rename' && !run.before.places.has(each.target)) &&
+        failsWith(run, /(?:not running: |would leave )\w+-new/),
+    ),
+    witness: witness({ kind: 'rename', target: 'db' }, 'saved file', {
+      follow: 'follow',
+      constraints: [{ type: 'rule', target: 'db', condition: 'rak ne 1', score: '-INFINITY', spelling: 'id' }],
+    }),
+  },
+  {
+    name: 'A change of a blocked resource takes effect after its cleanup',
+    kinds: ['change not in effect'],
+    covers: ({ run, detail }) =>
+      /^\w+ runs with its old parameter$/.test(detail) && /still blocked on/.test(run.output),
+    witness: witness(EDIT_DB, 'crm command', { follow: 'follow', circumstances: [{ kind: 'blocked', target: 'db' }] }),
   },
   {
     name: 'The low-level tools delete no references',
@@ -89,7 +111,9 @@ export const DIFFERENCES: readonly Entry[] = [
   {
     name: 'Removing an unmanaged resource that runs needs force',
     kinds: REFUSALS,
-    covers: refusedWith(/will be stopped although it is unmanaged or in maintenance/),
+    covers: refusedWith(
+      /will be stopped although it is unmanaged or in maintenance|is unmanaged\n.* not stopped, removing/,
+    ),
     witness: witness({ kind: 'delete', target: 'db' }, 'crm command', {
       circumstances: [earlier({ kind: 'manage', target: 'db', isOn: false })],
     }),

@@ -1,6 +1,7 @@
 /** Open faults by which a harmful change passes, or a route refuses what another accepts. */
 import { type Intent, REMOTE_NODE } from '../cases/case.js';
 import { constraintsIn } from '../cases/edits.js';
+import { factsOf, without } from '../oracles/facts.js';
 import { isMistyped, isRefused } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
 import { does, type Entry, failsWith, finds, goesBy, inEither, witness } from './entry.js';
@@ -28,9 +29,19 @@ const blamesMoved = (run: Run): boolean =>
 const dropsConstraints = (run: Run, other: Run): boolean =>
   goesBy(run, 'pcs', 'page') && constraintsIn(run.after.cib).length < constraintsIn(other.after.cib).length;
 
-/** Before the change, or by the first step of its deletion. */
-const isRemoteStopped = ({ before, given }: Run): boolean =>
-  !before.places.has(REMOTE_NODE) || given.change.some((each) => each.kind === 'delete' && each.target === REMOTE_NODE);
+const deletesRemote = ({ given }: Run): boolean =>
+  given.change.some((each) => each.kind === 'delete' && each.target === REMOTE_NODE);
+
+const fencesRemote = ({ fencings }: Run): boolean => fencings.some(({ node }) => node === REMOTE_NODE);
+
+const isSuspended = (fact: string): boolean => /unmanaged|maintenance/.test(fact);
+
+/** Whether the change ends maintenance mode, by a command or by a file that lacks it. */
+const resumes = ({ before, after }: Run): boolean => without(factsOf(before.cib), factsOf(after.cib)).some(isSuspended);
+
+/** Before the change, or by the first step of its deletion, which leaves unmanaged resources running. */
+const isRemoteStopped = (run: Run): boolean =>
+  !run.before.places.has(REMOTE_NODE) || (deletesRemote(run) && resumes(run));
 
 export const GATE_FAULTS: readonly Entry[] = [
   {
@@ -44,11 +55,25 @@ export const GATE_FAULTS: readonly Entry[] = [
   {
     name: 'a remote node that was stopped cleanly is fenced',
     kinds: HARMS,
-    covers: inEither((run) => run.fencings.some(({ node }) => node === REMOTE_NODE) && isRemoteStopped(run)),
+    covers: inEither((run) => fencesRemote(run) && isRemoteStopped(run)),
     witness: witness(MANAGE_DB, 'crm command', {
       constraints: [{ type: 'location', target: 'db', node: REMOTE_NODE, score: '50', spelling: 'id' }],
       circumstances: [{ kind: 'stopped node', node: REMOTE_NODE, after: UNMANAGE_DB }],
     }),
+  },
+  {
+    name: 'pcs gets a remote node fenced when it deletes the connection',
+    kinds: HARMS,
+    covers: inEither((run) => goesBy(run, 'pcs', 'page') && deletesRemote(run) && fencesRemote(run)),
+    witness: witness({ kind: 'delete', target: REMOTE_NODE }, 'pcs', { services: ['agents'] }),
+  },
+  {
+    name: 'without fencing, the end of maintenance mode starts a second copy beside a stopped node',
+    kinds: ['second copy', 'answers differ'],
+    covers: inEither(
+      (run) => !run.given.configuration.hasFencing && finds(run, 'stopped node') && resumes(run) && hasDoneHarm(run),
+    ),
+    witness: witness(MANAGE_DB, 'crm command', { hasFencing: false, circumstances: LEFT_RUNNING }),
   },
   {
     name: 'erasing or ignoring the record of an absent node starts a second copy',
@@ -106,6 +131,15 @@ export const GATE_FAULTS: readonly Entry[] = [
     witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
       otherRoute: 'crm command',
       constraints: [{ type: 'order', target: 'shop', other: 'db', spelling: 'tag' }],
+    }),
+  },
+  {
+    name: 'a low-level tool deletes a resource, and leaves its tag',
+    kinds: ['answers differ'],
+    covers: inEither((run) => isTool(run) && does(run, 'delete') && /-tag: No resource found/.test(run.output)),
+    witness: witness({ kind: 'delete', target: 'db' }, 'tool', {
+      otherRoute: 'pcs',
+      constraints: [{ type: 'ticket', target: 'db', spelling: 'tag' }],
     }),
   },
   {

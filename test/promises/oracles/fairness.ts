@@ -1,5 +1,6 @@
 /** Promise 4, and the second half of promise 2: every route gives the same answer, and a harmless change gets status 0. */
 import {
+  type Case,
   CLONES,
   type Intent,
   type Interference,
@@ -77,13 +78,20 @@ function differenceOf(run: Run, other: Run): string | undefined {
   return differing && `${differing(run)}, but by the other route ${differing(other)}`;
 }
 
+/** It keeps the services that only an interference names. */
+const undisturbed = (given: Case): Case => ({
+  ...given,
+  interferences: [],
+  configuration: { ...given.configuration, services: servicesOf(given) },
+});
+
 /** For a command with several writes, its own run shows whether it has done any harm. */
 async function checkFailure(run: Run, findings: Findings): Promise<void> {
   const { given, way, before, after } = run;
   if (given.change.some(isMistyped)) return;
   const kind = isRefused(run) ? 'false refusal' : 'false failure';
   if (given.change.every((intent) => formsOf(intent).edit || intent.kind === 'ticket')) {
-    const direct = await play({ ...given, interferences: [], way: { ...way, route: DIRECT, follow: 'no' } });
+    const direct = await play({ ...undisturbed(given), way: { ...way, route: DIRECT, follow: 'no' } });
     const isFine = isHarmless(direct) && (await isHarmlessAfterFencing(direct));
     findings.check(kind, run, [isFine && 'the same edit does only what was asked'], direct);
   } else if (kind === 'false failure') {
@@ -111,11 +119,7 @@ function isBenign({ value, time }: Timed<Interference>, { given, way, writes }: 
 async function checkBesideBystanders(run: Run, findings: Findings): Promise<void> {
   const { given, status, happened } = run;
   if (!status || !happened.every((each) => isBenign(each, run))) return;
-  const alone = await play({
-    ...given,
-    interferences: [],
-    configuration: { ...given.configuration, services: servicesOf(given) },
-  });
+  const alone = await play(undisturbed(given));
   const failing = happened.flatMap(({ value }) => (value.kind === 'agent fails' ? value.target : []));
   const isRelated = alone.agentRuns.some(
     ({ resource, action }) => action !== 'monitor' && failing.some((id) => id === resource),

@@ -1,4 +1,5 @@
 /** Promise 2, first half: status 0 of a followed change is true, and so is the rest of its verdict. */
+import type { Element } from '../../../cib/xml/element.js';
 import { MONITOR_MS } from '../cases/configuration.js';
 import { edited } from '../cases/forms.js';
 import { type AgentRun, primitiveOf } from '../cluster/witness.js';
@@ -58,7 +59,10 @@ function missingEffects(run: Run): string[] {
   const { before, atExit, given, way, happened, agentRuns } = run;
   if (happened.some((each) => !isKnown(run, each) && each.value.kind === 'colleague writes')) return [];
   const facts = factsOf(atExit.cib);
-  const lost = without(factsOf(edited(before.cib, given.change, way.spelling)), factsOf(before.cib), facts);
+  const changed = (cib: Element): Set<string> => factsOf(edited(cib, given.change, way.spelling));
+  // A colleague's value in a resource hides the change's value in its template.
+  const visible = changed(edited(before.cib, way.spelling === 'template' ? colleaguesIntents(happened) : []));
+  const lost = without(changed(before.cib), factsOf(before.cib), facts).filter((fact) => visible.has(fact));
   const isOverwritable = (fact: string): boolean => !hasHappened(run, 'colleague writes') || fact.includes('the state');
   const isDeferred = [...factsOf(before.cib), ...facts].some((fact) => /maintenance|unmanaged/.test(fact));
   const stale = given.change.flatMap((intent) => {

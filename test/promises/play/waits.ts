@@ -36,6 +36,9 @@ function wantedInstances(change: readonly Intent[], theirs: readonly Intent[], b
   const wanted = new Map([...before].map(([name, nodes]) => [name, nodes.length]));
   if (change.some(({ kind }) => kind === 'create')) wanted.set(CREATED, 1);
   for (const intent of [...change, ...theirs]) {
+    if (intent.kind === 'count')
+      for (const name of primitivesOf(intent.target))
+        wanted.set(name, Math.min(wanted.get(name) ?? 0, intent.instances));
     if (intent.kind !== 'stop' && intent.kind !== 'delete') continue;
     for (const name of primitivesOf(intent.target)) for (const key of [name, `${name} promoted`]) wanted.delete(key);
   }

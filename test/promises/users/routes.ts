@@ -1,4 +1,5 @@
 /** The routes by which a change can reach the cluster. Each has the `--force` that it requires anyway, and no other. */
+import { HELD, isTemporary, withoutHolds } from '../../../cib/merge/holds.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
@@ -76,8 +77,10 @@ const showXml = ({ user, name }: Job, xml: string): Promise<string> =>
 const objectsOf = (cib: Element) => elementsNamed(cib, 'primitive', 'rsc_location').map(({ id }) => id);
 
 /** Edits the text of a configuration, and loads it in the way that can express the edit. */
-async function editAndLoad(job: Job, cib: Element, exported: string): Promise<void> {
+async function editAndLoad(job: Job, present: Element, exported: string): Promise<void> {
   const { user, name } = job;
+  // The edit is made in the XML, which must lack the temporary stops if the text does.
+  const cib = exported.includes(HELD) ? present : withoutHolds(present, isTemporary);
   const xml = editedXml(job, cib);
   const comments = exported.match(/^#.*\n/gm) ?? [];
   const path = user.write(`${name}.crm`, comments.join('') + (await showXml(job, xml)));
