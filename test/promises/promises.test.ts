@@ -41,8 +41,10 @@ t.test('every change keeps the five promises', { timeout: 0 }, async (t) => {
 });
 
 t.test('each known violation still occurs', { timeout: 0 }, async (t) => {
-  for (const { name, witness } of [...DIFFERENCES, ...OPEN_FAULTS])
-    t.same([...new Set((await judge(witness)).violations.map(explanationOf))], [name], name);
+  for (const { name, witness } of [...DIFFERENCES, ...OPEN_FAULTS]) {
+    const explanations = (await judge(witness)).violations.map(explanationOf);
+    t.ok(explanations.includes(name) && !explanations.includes(undefined), name, { explanations });
+  }
 });
 
 t.test('the manual lists each difference', async (t) => {

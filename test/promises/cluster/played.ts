@@ -37,6 +37,8 @@ export class PlayedCluster implements Cluster {
   private readonly unreachable = new Set<string>();
   /** The next step records these. */
   private readonly edits: StatusEdit[] = [];
+  /** Each edit for a client replaces the whole status, so it must see the previous one. */
+  private editing = Promise.resolve();
   /** The version that the DC has seen. */
   private version = '';
   private busyAt = 0;
@@ -181,10 +183,13 @@ export class PlayedCluster implements Cluster {
   }
 
   /** The daemons reply once the CIB has their change. */
-  private async editNow(edit: StatusEdit): Promise<void> {
-    const status = new Status((this.manager.cib.child('status') as Element).clone(), this.now / 1000);
-    edit(status);
-    await this.manager.replace('status', status.element);
+  private editNow(edit: StatusEdit): Promise<void> {
+    this.editing = this.editing.then(async () => {
+      const status = new Status((this.manager.cib.child('status') as Element).clone(), this.now / 1000);
+      edit(status);
+      await this.manager.replace('status', status.element);
+    });
+    return this.editing;
   }
 
   private answer(request: ControllerRequest | AttributesRequest): unknown {

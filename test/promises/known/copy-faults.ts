@@ -16,10 +16,13 @@ function endsOperatorsState(run: Run): boolean {
   return lost.some((fact) => earlier.has(fact)) || (run.status !== 0 && output.includes('--keep-operations prevents'));
 }
 
+const exportsBy = ({ happened }: Run, ...routes: string[]): boolean =>
+  happened.some(({ value }) => value.kind === 'colleague exports' && routes.includes(value.route));
+
 /** Whether the copy that has reverted a change went by one of these routes. */
 function revertsBy({ run, detail }: Violation, ...routes: string[]): boolean {
   if (!detail.startsWith('by the later copy')) return goesBy(run, ...routes);
-  return run.happened.some(({ value }) => value.kind === 'colleague exports' && routes.includes(value.route));
+  return exportsBy(run, ...routes);
 }
 
 const WITHOUT_BASE = ['shown file', 'redirected file', 'cibadmin --replace', 'imported file', 'crm_shadow'];
@@ -44,6 +47,26 @@ export const COPY_FAULTS: readonly Entry[] = [
     kinds: ["colleague's change reverted"],
     covers: (violation) => revertsBy(violation, 'pushed file') && finds(violation.run, 'bump'),
     witness: witness(EDIT_DB, 'pushed file', { circumstances: [{ kind: 'bump' }], interferences: COLLEAGUES_STOP }),
+  },
+  {
+    name: "`cib-push` reverts a colleague's change that arrives while it runs",
+    kinds: ["colleague's change reverted"],
+    covers: ({ run, detail }) =>
+      goesBy(run, 'pushed file') &&
+      !detail.startsWith('by the later copy') &&
+      /cib-push.*^\[colleague\] \{/ms.test(run.transcript.join('\n')),
+    witness: witness(EDIT_DB, 'pushed file', {
+      interferences: [{ kind: 'colleague writes', at: { step: 'read', nth: 3 }, intent: STOP_APP }],
+    }),
+  },
+  {
+    name: 'the output of `show` has the temporary stop of a deletion or rename',
+    kinds: ['leftover in a copy'],
+    covers: ({ run, detail }) =>
+      does(run, 'delete', 'rename') && exportsBy(run, 'shown file') && /^(?:\w+ is disabled(?:; )?)+$/.test(detail),
+    witness: witness({ kind: 'rename', target: 'db' }, 'crm command', {
+      interferences: [{ kind: 'colleague exports', at: { step: 'sleep', nth: 0 }, route: 'shown file' }],
+    }),
   },
   {
     name: 'a copy has the cut constraints or the reordered group of a removal by a tool',

@@ -1,4 +1,5 @@
 /** The deliberate exceptions to the promises. docs/design/promises.md has a row for each, under the same name. */
+import { valuesIn } from '../cases/names.js';
 import { isRefused } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
 import {
@@ -29,6 +30,20 @@ export const DIFFERENCES: readonly Entry[] = [
       follow: 'rollback',
       circumstances: [earlier({ kind: 'maintain cluster', isOn: true })],
     }),
+  },
+  {
+    name: "A trial is refused by the agents' present attributes",
+    kinds: REFUSALS,
+    covers: inEither(
+      (run) =>
+        failsWith(run, /refuses a change that would leave.*\(defined pingd; here pingd=/s) &&
+        valuesIn(run.given.change, ['target']).includes('pings'),
+    ),
+    witness: witness(
+      { kind: 'constrain', constraint: { type: 'rule', target: 'db', condition: 'defined pingd', score: '-INFINITY' } },
+      'saved file',
+      { follow: 'rollback', also: { kind: 'ban', target: 'pings', node: 'node1' } },
+    ),
   },
   {
     name: 'The `--wait` of pcs checks only the goal of its command',
@@ -101,6 +116,19 @@ export const DIFFERENCES: readonly Entry[] = [
     kinds: ['failure confirmed'],
     covers: ({ run }) => does(run, 'restart', 'move and clear', 'relocate') && run.way.follow === 'no',
     witness: witness({ kind: 'restart', target: 'db' }, 'crm command', FAILED_START),
+  },
+  {
+    name: 'pcs refuses a relocation that only an infinite stickiness prevents',
+    kinds: ['answers differ'],
+    covers: ({ run, other = run }) =>
+      run.given.configuration.stickiness === 'INFINITY' &&
+      [run, other].some((each) => goesBy(each, 'pcs') && failsWith(each, /the relocation would not get/)) &&
+      [run, other].some(({ output }) => output.includes('no resource prefers another node')),
+    witness: witness({ kind: 'relocate' }, 'pcs', {
+      otherRoute: 'crm command',
+      stickiness: 'INFINITY',
+      circumstances: [{ kind: 'returned node', node: 'node1' }],
+    }),
   },
   {
     name: 'A running node cannot be removed',

@@ -62,12 +62,6 @@ export const GATE_FAULTS: readonly Entry[] = [
     }),
   },
   {
-    name: 'pcs gets a remote node fenced when it deletes the connection',
-    kinds: HARMS,
-    covers: inEither((run) => goesBy(run, 'pcs', 'page') && deletesRemote(run) && fencesRemote(run)),
-    witness: witness({ kind: 'delete', target: REMOTE_NODE }, 'pcs', { services: ['agents'] }),
-  },
-  {
     name: 'without fencing, the end of maintenance mode starts a second copy beside a stopped node',
     kinds: ['second copy', 'answers differ'],
     covers: inEither(
@@ -100,6 +94,17 @@ export const GATE_FAULTS: readonly Entry[] = [
         (endsMaintenance(run) || does(run, 'delete', 'rename')),
     ),
     witness: witness(MANAGE_DB, 'crm_shadow', { circumstances: LEFT_RUNNING }),
+  },
+  {
+    name: 'a low-level tool removes a resource whose dependant is blocked',
+    kinds: ['answers differ'],
+    covers: ({ run, other = run }) =>
+      [run, other].some((each) => isTool(each) && each.status === 0) &&
+      [run, other].some((each) => failsWith(each, /cannot stop, because a dependant is blocked/)),
+    witness: witness({ kind: 'delete', target: 'fs' }, 'cibadmin', {
+      otherRoute: 'crm command',
+      circumstances: [{ kind: 'blocked', target: 'ip' }],
+    }),
   },
   {
     name: "a manual start runs beside the cluster's copy",

@@ -40,9 +40,12 @@ function isHarmless(run: Run): boolean {
   return down?.length === 0 && missedGoals(run).length + secondCopies.length + healthyFenced(run).length === 0;
 }
 
+const awaitsFencing = ({ circumstances }: Case): boolean =>
+  circumstances.some((each) => each.kind === 'lost node' && !each.isFenced);
+
 /** While a fencing fails, actions wait, and so an edit does not show all that it does. */
 async function isHarmlessAfterFencing({ given }: Run): Promise<boolean> {
-  if (!given.circumstances.some((each) => each.kind === 'lost node' && !each.isFenced)) return true;
+  if (!awaitsFencing(given)) return true;
   const circumstances = given.circumstances.map((each) =>
     each.kind === 'lost node' ? { ...each, isFenced: true } : each,
   );
@@ -96,7 +99,7 @@ async function checkFailure(run: Run, findings: Findings): Promise<void> {
     findings.check(kind, run, [isFine && 'the same edit does only what was asked'], direct);
   } else if (kind === 'false failure') {
     const isWhole = [...before.places].every(([name, nodes]) => (after.places.get(name)?.length ?? 0) >= nodes.length);
-    const isDone = given.change[0]?.kind === 'relocate' || missedGoals(run).length === 0;
+    const isDone = given.change[0]?.kind === 'relocate' ? !awaitsFencing(given) : missedGoals(run).length === 0;
     findings.check(kind, run, [isWhole && isDone && 'no action has failed, and all still runs']);
   } else findings.check(kind, run, [isUnhindered(run) && 'nothing stands in its way']);
 }
