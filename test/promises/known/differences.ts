@@ -1,5 +1,6 @@
 /** The deliberate exceptions to the promises. docs/design/promises.md has a row for each, under the same name. */
 import { valuesIn } from '../cases/names.js';
+import { factsOf } from '../oracles/facts.js';
 import { isRefused } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
 import {
@@ -9,6 +10,7 @@ import {
   earlier,
   FAILED_START,
   failsWith,
+  finds,
   goesBy,
   inEither,
   isTargetDown,
@@ -20,6 +22,12 @@ const REFUSALS = ['false refusal', 'answers differ'] as const;
 const FAILURES = ['false failure', 'answers differ'] as const;
 
 const refusedWith = (message: RegExp) => inEither((run: Run) => isRefused(run) && failsWith(run, message));
+
+/** Whether a resource runs before the change, on a node that is not lost. */
+const isUp = ({ before, given }: Run, name: string): boolean =>
+  (before.places.get(name) ?? []).some(
+    (node) => !given.circumstances.some((each) => each.kind === 'lost node' && each.node === node),
+  );
 
 export const DIFFERENCES: readonly Entry[] = [
   {
@@ -70,7 +78,7 @@ export const DIFFERENCES: readonly Entry[] = [
     covers: inEither(
       (run) =>
         /file|transaction/.test(run.way.route) &&
-        run.given.change.some((each) => each.kind === 'rename' && !run.before.places.has(each.target)) &&
+        run.given.change.some((each) => each.kind === 'rename' && !isUp(run, each.target)) &&
         failsWith(run, /(?:not running: |would leave )\w+-new/),
     ),
     witness: witness({ kind: 'rename', target: 'db' }, 'saved file', {
@@ -135,6 +143,16 @@ export const DIFFERENCES: readonly Entry[] = [
     kinds: REFUSALS,
     covers: inEither((run) => does(run, 'remove node') && failsWith(run, /is (?:still )?active/)),
     witness: witness({ kind: 'remove node', node: 'node3' }, 'crm command'),
+  },
+  {
+    name: 'Removing a resource whose dependant cannot stop needs force',
+    kinds: ['false refusal'],
+    covers: ({ run }) =>
+      failsWith(run, /cannot stop, because a dependant is blocked/) &&
+      (finds(run, 'blocked') || [...factsOf(run.before.cib)].some((fact) => /unmanaged|maintenance/.test(fact))),
+    witness: witness({ kind: 'delete', target: 'shop' }, 'page', {
+      circumstances: [earlier({ kind: 'manage', target: 'ip', isOn: false })],
+    }),
   },
   {
     name: 'Removing an unmanaged resource that runs needs force',
