@@ -61,7 +61,7 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
   const cluster = await idleCluster(session);
   const missed = places.filter((place) => !lib.isAt(cluster, place)).map(lib.placeText);
   const problems = [
-    ...(missed.length > 0 ? [`not ${missed.join(', ')}: see \`crm resource why\``] : []),
+    ...(missed.length > 0 ? [`the relocation did not get ${missed.join(', ')}: see \`crm resource why\``] : []),
     ...(placing?.lostIn(cluster) ?? []),
   ];
   return problems.length > 0 ? failure(...problems) : remarks(...places.map(lib.placeText));

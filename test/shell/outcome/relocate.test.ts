@@ -95,6 +95,6 @@ t.test('an infinite stickiness does not keep other resources from being relocate
   const away = ['location away web inf: n2', 'location off db inf: n2'];
   const lines = [`primitive web ${DUMMY}`, ...HOME, ...stuck, ...away];
   const { cluster } = await deployed(t, lines, ['configure delete away off']);
-  t.match(await cluster.run('crm resource relocate'), { status: 3, output: /not db running on n1/ });
+  t.match(await cluster.run('crm resource relocate'), { status: 3, output: /did not get db running on n1/ });
   t.same([...cluster.running].sort(), ['db@n2', 'web@n1']);
 });
