@@ -200,10 +200,12 @@ function judgeGoal(
   if (!miss) return undefined;
   if (miss.isDeferred) return { text: miss.text, isFailure: false, parts: [] };
   const parts = goal.kind === 'start' ? enabledParts(cluster, goal.id).map((id) => toRun(id)) : [];
+  const { outages, waiting } = unmet(cluster, parts, laterChanges(expected, cluster), []);
   const isWithdrawn =
     parts.length > 0 &&
     parts.every((part) => allowedBy(expected.after, part).count > 0) &&
-    unmet(cluster, parts, laterChanges(expected, cluster), []).outages.length === 0;
+    outages.length === 0 &&
+    waiting.every(({ isRequested }) => isRequested);
   const text = 'id' in goal ? `${miss.text} (see \`crm resource why ${goal.id}\`)` : miss.text;
   return { text, isFailure: !isWithdrawn, parts };
 }

@@ -35,7 +35,7 @@ export function* laterChanges(expected: Expectation, cluster: Cluster): Iterable
     cleanUp(copy, (name) => !scope.has(name) && isRedefined(expected, cluster, name));
   };
   if (!isAsWritten(expected, cluster)) yield { text: 'a later change is in effect', apply: revert };
-  yield* requestsSince(after, cluster);
+  for (const request of requestsSince(after, cluster)) if (!request.suspends) yield request;
   const fenced = fencedSince(before, cluster);
   for (const node of cluster.nodes) {
     const { name, kind, shutdown, unclean, expectedUp } = node;

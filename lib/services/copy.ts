@@ -22,6 +22,8 @@ export interface Lift {
   readonly isPartial?: boolean;
   /** A start that waits for it has not missed its goal. */
   readonly defersStart?: boolean;
+  /** The maintenance mode of a node. If it begins after a change, it leaves that change untested. */
+  readonly suspends?: boolean;
   apply(copy: Copy): void;
 }
 

@@ -64,7 +64,11 @@ export function* waitsIn({ options, nodes, resources }: Cluster): Iterable<Lift>
     if (node.standby && !node.standbyOnFail)
       yield { text: `${node.name} is in standby`, apply: (copy) => copy.release(node, 'standby') };
     if (node.maintenance)
-      yield { text: `${node.name} is in maintenance mode`, apply: (copy) => copy.release(node, 'maintenance') };
+      yield {
+        text: `${node.name} is in maintenance mode`,
+        suspends: true,
+        apply: (copy) => copy.release(node, 'maintenance'),
+      };
   }
   for (const resource of withinAll(resources)) if (!resource.removed) yield* resourceWaits(resource);
 }

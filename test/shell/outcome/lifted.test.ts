@@ -185,3 +185,17 @@ t.test('the end of maintenance mode names what was added meanwhile, and does not
   await load('-w', ['location l new rule -inf: not_defined x']);
   t.match(await cluster.run('crm --follow maintenance off'), { output: /still not running: new/ });
 });
+
+t.test('a start that waits for a time rule has missed its goal', async (t) => {
+  const { cluster } = await deployed(t, [...BASE, 'location later db rule -inf: date lt 2999-01-01']);
+  t.match(await cluster.run('crm --follow resource start db'), { status: 3, output: /db did not start/ });
+});
+
+t.test('a later maintenance mode of its only node leaves a change untested', async (t) => {
+  const { cluster } = await deployed(t, [...BASE, 'location only db -inf: n2']);
+  const lines = ['crm node maintenance n1'];
+  const step = async (kind: string): Promise<void> => {
+    if (kind === 'sleep') for (const line of lines.splice(0)) await cluster.run(line);
+  };
+  t.match(await cluster.run('crm --follow configure set db.params.fake 2', { step }), { status: 3 });
+});
