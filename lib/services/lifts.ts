@@ -8,7 +8,7 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { missingTickets } from '../../cib/cluster/placement/services.js';
 import { targetRole } from '../../cib/cluster/target-role.js';
-import { booleanValue, isTrue } from '../../cib/options/boolean.js';
+import { isTrue } from '../../cib/options/boolean.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { isBan, UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
 import { sectionEntries } from '../../cib/view/view.js';
@@ -29,7 +29,7 @@ const roleText = (resource: Resource | undefined): string | undefined =>
   resource && { [Role.stopped]: 'is disabled', [Role.unpromoted]: 'is demoted' }[targetRole(resource) as number];
 
 const isSuspended = (resource: Resource | undefined): boolean =>
-  isTrue(resource?.meta.get('maintenance')) || booleanValue(resource?.meta.get('is-managed') ?? '') === false;
+  isTrue(resource?.meta.get('maintenance')) || !isTrue(resource?.meta.get('is-managed') ?? 'true');
 
 function* resourceWaits(resource: Resource): Iterable<Lift> {
   const { xml, parent, lockNode, locations } = resource;
