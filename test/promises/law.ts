@@ -21,8 +21,8 @@ export async function judge(given: Case): Promise<Judgement> {
   const findings = new Findings();
   try {
     const run = await play(given);
-    for (const check of [checkHarm, checkVerdict, checkTrial, checkReverts, checkLeftovers]) check(run, findings);
-    await checkFairness(run, findings);
+    for (const check of [checkHarm, checkVerdict, checkTrial, checkReverts, checkLeftovers, checkFairness])
+      await check(run, findings);
     return { run, ...findings };
   } catch (error) {
     const { stack, transcript = [] } = error as Error & { transcript?: string[] };

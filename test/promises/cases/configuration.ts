@@ -35,6 +35,13 @@ export function servicesOf(given: Case): Service[] {
   return (Object.keys(SERVICES) as Service[]).filter((service) => service === 'db' || needed.includes(service));
 }
 
+/** The case without its interferences. It keeps the services that only they name. */
+export const undisturbed = (given: Case): Case => ({
+  ...given,
+  interferences: [],
+  configuration: { ...given.configuration, services: servicesOf(given) },
+});
+
 /** The ids that the constraints and each way of the change use. */
 function spelledIds({ configuration, change, way, otherWay = way }: Case): Set<string> {
   return new Set([

@@ -74,7 +74,7 @@ export const DIFFERENCES: readonly Entry[] = [
   },
   {
     name: 'A file that renames a resource adds a new one',
-    kinds: FAILURES,
+    kinds: [...FAILURES, 'false refusal'],
     covers: inEither(
       (run) =>
         /file|transaction/.test(run.way.route) &&

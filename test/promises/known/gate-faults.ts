@@ -2,7 +2,7 @@
 import { type Intent, REMOTE_NODE } from '../cases/case.js';
 import { constraintsIn } from '../cases/edits.js';
 import { factsOf, without } from '../oracles/facts.js';
-import { isMistyped, isRefused } from '../oracles/fairness.js';
+import { awaitsFencing, isMistyped, isRefused } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
 import { does, type Entry, failsWith, finds, goesBy, inEither, witness } from './entry.js';
 
@@ -42,6 +42,9 @@ const resumes = ({ before, after }: Run): boolean => without(factsOf(before.cib)
 /** Before the change, or by the first step of its deletion, which leaves unmanaged resources running. */
 const isRemoteStopped = (run: Run): boolean =>
   !run.before.places.has(REMOTE_NODE) || (deletesRemote(run) && resumes(run));
+
+const stopsOthers = ({ before, after }: Run): boolean =>
+  [...before.places.keys()].some((name) => !after.places.has(name) && factsOf(after.cib).has(`${name} exists`));
 
 export const GATE_FAULTS: readonly Entry[] = [
   {
@@ -104,6 +107,15 @@ export const GATE_FAULTS: readonly Entry[] = [
     witness: witness({ kind: 'delete', target: 'fs' }, 'cibadmin', {
       otherRoute: 'crm command',
       circumstances: [{ kind: 'blocked', target: 'ip' }],
+    }),
+  },
+  {
+    name: 'a deletion stops the dependants that remain, which cannot start while a fencing fails',
+    kinds: ['answers differ'],
+    covers: inEither((run) => does(run, 'delete') && awaitsFencing(run.given) && stopsOthers(run)),
+    witness: witness({ kind: 'delete', target: 'fs' }, 'crm command', {
+      otherRoute: 'tool',
+      circumstances: [{ kind: 'lost node', node: 'node3', isFenced: false }],
     }),
   },
   {

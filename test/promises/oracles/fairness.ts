@@ -10,7 +10,7 @@ import {
   serviceOf,
   type Target,
 } from '../cases/case.js';
-import { servicesOf } from '../cases/configuration.js';
+import { undisturbed } from '../cases/configuration.js';
 import { formsOf } from '../cases/forms.js';
 import { groupOf, valuesIn } from '../cases/names.js';
 import type { Timed } from '../play/interferences.js';
@@ -40,7 +40,7 @@ function isHarmless(run: Run): boolean {
   return down?.length === 0 && missedGoals(run).length + secondCopies.length + healthyFenced(run).length === 0;
 }
 
-const awaitsFencing = ({ circumstances }: Case): boolean =>
+export const awaitsFencing = ({ circumstances }: Case): boolean =>
   circumstances.some((each) => each.kind === 'lost node' && !each.isFenced);
 
 /** While a fencing fails, actions wait, and so an edit does not show all that it does. */
@@ -80,13 +80,6 @@ function differenceOf(run: Run, other: Run): string | undefined {
   const differing = aspects.find((aspect) => aspect(run) !== aspect(other));
   return differing && `${differing(run)}, but by the other route ${differing(other)}`;
 }
-
-/** It keeps the services that only an interference names. */
-const undisturbed = (given: Case): Case => ({
-  ...given,
-  interferences: [],
-  configuration: { ...given.configuration, services: servicesOf(given) },
-});
 
 /** For a command with several writes, its own run shows whether it has done any harm. */
 async function checkFailure(run: Run, findings: Findings): Promise<void> {

@@ -1,10 +1,10 @@
 /** Promise 2, first half: status 0 of a followed change is true, and so is the rest of its verdict. */
 import type { Element } from '../../../cib/xml/element.js';
-import { MONITOR_MS } from '../cases/configuration.js';
+import { MONITOR_MS, undisturbed } from '../cases/configuration.js';
 import { edited } from '../cases/forms.js';
 import { type AgentRun, primitiveOf } from '../cluster/witness.js';
 import { colleaguesIntents } from '../play/interferences.js';
-import type { Run } from '../play/play.js';
+import { DIRECT, play, type Run } from '../play/play.js';
 import { SOAK_MS } from '../users/routes.js';
 import { WAIT_LIMIT_MS } from '../users/user.js';
 import { factsOf, without } from './facts.js';
@@ -122,12 +122,21 @@ function needlessWait(run: Run): string[] {
   return agentRuns.some(isRecent) ? [] : ['the time ran out, although no action was running'];
 }
 
-export function checkVerdict(run: Run, findings: Findings): void {
+/** What a colleague's stop takes down may not return, because another resource has taken its capacity. */
+async function ownOutages({ outages, given, way, happened }: Run): Promise<readonly string[]> {
+  const lasting = outages?.lasting ?? [];
+  const change = colleaguesIntents(happened);
+  if (lasting.length === 0 || change.length === 0) return lasting;
+  const theirs = await play({ ...undisturbed(given), change, way: { ...way, route: DIRECT, spelling: 'id' } });
+  return without(lasting, new Set(theirs.outages?.lasting));
+}
+
+export async function checkVerdict(run: Run, findings: Findings): Promise<void> {
   const { outages, given, happened } = run;
   if (run.verdict) findings.check('untrue report', run, untrueParts(run));
   if (run.verdict?.verdict === 'timed-out') findings.check('false failure', run, needlessWait(run));
   if (!outages) return;
-  findings.check('outage confirmed', run, outages.lasting);
+  findings.check('outage confirmed', run, await ownOutages(run));
   findings.check('failure confirmed', run, [...failedStarts(run), ...deathsInSoak(run), ...failuresInSoak(run)]);
   findings.check('change not in effect', run, missingEffects(run));
   const moves = missedGoals(run).filter(({ kind }) => kind === 'relocate' || kind === 'move and clear');
