@@ -2,6 +2,7 @@
 import { valuesIn } from '../cases/names.js';
 import { factsOf } from '../oracles/facts.js';
 import { isRefused } from '../oracles/fairness.js';
+import { wasUp } from '../oracles/goals.js';
 import type { Run } from '../play/play.js';
 import {
   does,
@@ -22,12 +23,6 @@ const REFUSALS = ['false refusal', 'answers differ'] as const;
 const FAILURES = ['false failure', 'answers differ'] as const;
 
 const refusedWith = (message: RegExp) => inEither((run: Run) => isRefused(run) && failsWith(run, message));
-
-/** Whether a resource runs before the change, on a node that is not lost. */
-const isUp = ({ before, given }: Run, name: string): boolean =>
-  (before.places.get(name) ?? []).some(
-    (node) => !given.circumstances.some((each) => each.kind === 'lost node' && each.node === node),
-  );
 
 export const DIFFERENCES: readonly Entry[] = [
   {
@@ -78,7 +73,7 @@ export const DIFFERENCES: readonly Entry[] = [
     covers: inEither(
       (run) =>
         /file|transaction/.test(run.way.route) &&
-        run.given.change.some((each) => each.kind === 'rename' && !isUp(run, each.target)) &&
+        run.given.change.some((each) => each.kind === 'rename' && !wasUp(run, each.target)) &&
         failsWith(run, /(?:not running: |would leave )\w+-new/),
     ),
     witness: witness({ kind: 'rename', target: 'db' }, 'saved file', {
@@ -112,6 +107,15 @@ export const DIFFERENCES: readonly Entry[] = [
         failsWith(run, /Already in requested state|Requested item already exists/),
     ),
     witness: witness({ kind: 'move', target: 'db', node: 'node1' }, 'tool'),
+  },
+  {
+    name: 'The web UI refuses a move that would not arrive',
+    kinds: ['answers differ'],
+    covers: inEither((run) => goesBy(run, 'page') && does(run, 'move') && failsWith(run, /would not move to/)),
+    witness: witness({ kind: 'move', target: 'db', node: 'node3' }, 'page', {
+      otherRoute: 'crm command',
+      capacities: [1, 1, 0],
+    }),
   },
   {
     name: 'crm runs an agent by hand only in maintenance mode',

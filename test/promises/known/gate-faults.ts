@@ -1,6 +1,6 @@
 /** Open faults by which a harmful change passes, or a route refuses what another accepts. */
 import { type Intent, REMOTE_NODE } from '../cases/case.js';
-import { constraintsIn } from '../cases/edits.js';
+import { constraintsIn, elementsNamed, resourceIn } from '../cases/edits.js';
 import { factsOf, without } from '../oracles/facts.js';
 import { awaitsFencing, isMistyped, isRefused } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
@@ -45,6 +45,9 @@ const isRemoteStopped = (run: Run): boolean =>
 
 const stopsOthers = ({ before, after }: Run): boolean =>
   [...before.places.keys()].some((name) => !after.places.has(name) && factsOf(after.cib).has(`${name} exists`));
+
+const hasStaleTag = ({ after: { cib } }: Run): boolean =>
+  elementsNamed(cib, 'obj_ref').some(({ id = '' }) => !resourceIn(cib, id));
 
 export const GATE_FAULTS: readonly Entry[] = [
   {
@@ -153,7 +156,7 @@ export const GATE_FAULTS: readonly Entry[] = [
   {
     name: 'a low-level tool deletes a resource, and leaves its tag',
     kinds: ['answers differ'],
-    covers: inEither((run) => isTool(run) && does(run, 'delete') && /-tag: No resource found/.test(run.output)),
+    covers: inEither((run) => isTool(run) && does(run, 'delete') && hasStaleTag(run)),
     witness: witness({ kind: 'delete', target: 'db' }, 'tool', {
       otherRoute: 'pcs',
       constraints: [{ type: 'ticket', target: 'db', spelling: 'tag' }],

@@ -13,6 +13,12 @@ function solePreference({
   return isPlain && !constraint.score.startsWith('-') ? constraint : undefined;
 }
 
+/** Whether a resource ran before the change, on a node that is not lost. */
+export const wasUp = ({ before, given }: Run, name: string): boolean =>
+  (before.places.get(name) ?? []).some(
+    (node) => !given.circumstances.some((each) => each.kind === 'lost node' && each.node === node),
+  );
+
 function isMet(intent: Intent, run: Run): boolean {
   const { places } = run.after;
   const nodesOf = (target: Target): string[][] => primitivesOf(target).map((name) => [...(places.get(name) ?? [])]);

@@ -3,6 +3,7 @@ import { serialize } from '../../../cib/xml/serialize.js';
 import { primitiveOf } from '../cluster/witness.js';
 import type { Run } from '../play/play.js';
 import { factsOf, possibleFacts, without } from './facts.js';
+import { awaitsFencing } from './fairness.js';
 import { hasHappened } from './verdict.js';
 import type { Findings } from './violation.js';
 
@@ -33,10 +34,12 @@ function recoveryProblems(run: Run): string[] {
     new Set(serialize(cib).match(/(?<=name=")fail-count-[^"]*/g));
   const failed = agentRuns.filter(({ hasFailed }) => hasFailed).map(({ resource }) => primitiveOf(resource));
   const isReported = run.verdict?.trial?.recovered === false && failed.length === 0;
+  // No command is left to report that the starts wait for a fencing.
+  const mayWait = run.status === undefined && awaitsFencing(given);
   const isOwn = (name: string): boolean => name.includes('#start_') && failed.some((id) => name.includes(`-${id}#`));
   const isUnrelated = (name: string): boolean => !failed.some((id) => name.includes(`-${id}#`));
   return [
-    ...(isReported ? [] : down.map(([name]) => `${name} has not recovered`)),
+    ...(isReported || mayWait ? [] : down.map(([name]) => `${name} has not recovered`)),
     ...without(counts(after.cib), counts(before.cib))
       .filter(isOwn)
       .map((name) => `${name} stays`),

@@ -8,7 +8,7 @@ import { DIRECT, play, type Run } from '../play/play.js';
 import { SOAK_MS } from '../users/routes.js';
 import { WAIT_LIMIT_MS } from '../users/user.js';
 import { factsOf, without } from './facts.js';
-import { missedGoals } from './goals.js';
+import { missedGoals, wasUp } from './goals.js';
 import type { Findings } from './violation.js';
 
 /** For an event to reach the command, and for its last requests. */
@@ -68,6 +68,7 @@ function missingEffects(run: Run): string[] {
   const stale = given.change.flatMap((intent) => {
     if (intent.kind !== 'parameter' || isDeferred || happened.length > 0 || !atExit.places.has(intent.target))
       return [];
+    if (before.places.has(intent.target) && !wasUp(run, intent.target)) return [];
     const own = agentRuns.filter(
       ({ resource, time }) => primitiveOf(resource) === intent.target && time <= atExit.time,
     );
