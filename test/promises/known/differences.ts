@@ -143,6 +143,18 @@ export const DIFFERENCES: readonly Entry[] = [
     }),
   },
   {
+    name: 'An ordering cycle is refused even if its resources are down',
+    kinds: ['false refusal'],
+    covers: ({ run }) =>
+      failsWith(run, /ordering cycle/) &&
+      run.given.configuration.constraints.some(({ type }) => type === 'order') &&
+      run.given.change.some((each) => each.kind === 'constrain' && each.constraint.type === 'order'),
+    witness: witness({ kind: 'constrain', constraint: { type: 'order', target: 'db', other: 'app' } }, 'crm command', {
+      constraints: [{ type: 'order', target: 'app', other: 'db', spelling: 'id' }],
+      circumstances: [earlier({ kind: 'stop', target: 'db' })],
+    }),
+  },
+  {
     name: 'A running node cannot be removed',
     kinds: REFUSALS,
     covers: inEither((run) => does(run, 'remove node') && failsWith(run, /is (?:still )?active/)),

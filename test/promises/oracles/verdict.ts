@@ -3,7 +3,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { MONITOR_MS, undisturbed } from '../cases/configuration.js';
 import { edited } from '../cases/forms.js';
 import { type AgentRun, primitiveOf } from '../cluster/witness.js';
-import { colleaguesIntents } from '../play/interferences.js';
+import { colleaguesIntents, type Timed } from '../play/interferences.js';
 import { DIRECT, play, type Run } from '../play/play.js';
 import { SOAK_MS } from '../users/routes.js';
 import { WAIT_LIMIT_MS } from '../users/user.js';
@@ -50,7 +50,14 @@ function deathsInSoak(run: Run): string[] {
   const { way, deaths, given } = run;
   if (way.follow !== 'soak') return [];
   const changed = given.change.flatMap((intent) => (intent.kind === 'parameter' ? intent.target : []));
-  const noticeable = deaths.filter(({ time }) => isKnown(run, { time: time + MONITOR_MS + LATENCY_MS }));
+  // A colleague's stop can come before the next monitor.
+  const isHidden = ({ value, time }: Timed<string>): boolean => {
+    const next = run.agentRuns.find((each) => each.resource === value && each.time > time);
+    return next?.action === 'stop' && next.time <= time + MONITOR_MS + LATENCY_MS;
+  };
+  const noticeable = deaths.filter(
+    (each) => isKnown(run, { time: each.time + MONITOR_MS + LATENCY_MS }) && !isHidden(each),
+  );
   return noticeable.flatMap(({ value }) => (changed.some((id) => id === value) ? `${value} has died` : []));
 }
 
