@@ -155,6 +155,28 @@ export const DIFFERENCES: readonly Entry[] = [
     }),
   },
   {
+    name: 'Only crm restarts a resource that is down',
+    kinds: ['answers differ'],
+    covers: refusedWith(/is not running anywhere and so cannot be restarted/),
+    witness: witness({ kind: 'restart', target: 'db' }, 'pcs', {
+      otherRoute: 'crm command',
+      circumstances: [earlier({ kind: 'stop', target: 'db' })],
+    }),
+  },
+  {
+    name: 'pcs deletes the constraints of a group that it dissolves',
+    kinds: ['answers differ'],
+    covers: ({ run, other = run }) =>
+      does(run, 'ungroup') &&
+      run.given.configuration.constraints.every(({ spelling }) => spelling !== 'tag') &&
+      [run, other].some(({ output }) => output.includes('Removing Constraint')) &&
+      [run, other].some(({ output }) => /modified \S+ from shop to/.test(output)),
+    witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
+      otherRoute: 'crm command',
+      constraints: [{ type: 'location', target: 'shop', node: 'node3', score: '50', spelling: 'id' }],
+    }),
+  },
+  {
     name: 'A running node cannot be removed',
     kinds: REFUSALS,
     covers: inEither((run) => does(run, 'remove node') && failsWith(run, /is (?:still )?active/)),

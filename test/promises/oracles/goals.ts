@@ -13,10 +13,13 @@ function solePreference({
   return isPlain && !constraint.score.startsWith('-') ? constraint : undefined;
 }
 
-/** Whether a resource ran before the change, on a node that is not lost. */
+/** Whether a resource ran before the change, on a node that is neither lost nor stopped. */
 export const wasUp = ({ before, given }: Run, name: string): boolean =>
   (before.places.get(name) ?? []).some(
-    (node) => !given.circumstances.some((each) => each.kind === 'lost node' && each.node === node),
+    (node) =>
+      !given.circumstances.some(
+        (each) => (each.kind === 'lost node' || each.kind === 'stopped node') && each.node === node,
+      ),
   );
 
 function isMet(intent: Intent, run: Run): boolean {

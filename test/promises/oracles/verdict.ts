@@ -52,7 +52,8 @@ function deathsInSoak(run: Run): string[] {
   const changed = given.change.flatMap((intent) => (intent.kind === 'parameter' ? intent.target : []));
   // A colleague's stop can come before the next monitor.
   const isHidden = ({ value, time }: Timed<string>): boolean => {
-    const next = run.agentRuns.find((each) => each.resource === value && each.time > time);
+    const later = run.agentRuns.filter((each) => each.resource === value && each.time >= time);
+    const next = later.find(({ action, hasFailed }) => hasFailed || action === 'stop');
     return next?.action === 'stop' && next.time <= time + MONITOR_MS + LATENCY_MS;
   };
   const noticeable = deaths.filter(
