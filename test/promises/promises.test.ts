@@ -13,12 +13,15 @@ import { judge } from './law.js';
 import { reportOf } from './report.js';
 import { caseOf, STACK_STRIDE, shrunk } from './search.js';
 
-const QUICK_SEEDS = 50;
+const IS_QUICK = process.env['METRONOME_QUICK'] !== undefined;
+const QUICK_SEEDS = 20;
+/** From this many seeds on, each promise has to be exercised. */
+const COVERING_SEEDS = 50;
 const SEEDS = 500;
 /** For this many seeds, one more runs on the simulated daemons. */
 const SEEDS_PER_STACK_RUN = 50;
 
-const count = seedsOr(process.env['METRONOME_QUICK'] ? QUICK_SEEDS : scaled(SEEDS));
+const count = seedsOr(IS_QUICK ? QUICK_SEEDS : scaled(SEEDS));
 const firstOnStack = Math.ceil((FIRST_SEED + count) / STACK_STRIDE) * STACK_STRIDE;
 const seeds = [
   ...Array.from({ length: count }, (_, at) => FIRST_SEED + at),
@@ -34,18 +37,19 @@ t.test('every change keeps the five promises', { timeout: 0 }, async (t) => {
     else t.pass(`SEED=${seed}`);
     for (const each of exercisedBy(judgement)) exercised.add(each);
   }
-  if (count < QUICK_SEEDS) return;
+  if (count < COVERING_SEEDS) return;
   const isWhole = count >= (FIRST_SEED === 1 ? SEEDS : 10 * SEEDS);
   const missing = (isWhole ? EVERYTHING : EACH_PROMISE).filter((each) => !exercised.has(each));
   t.same(missing, [], 'the cases exercise all that they should');
 });
 
-t.test('each known violation still occurs', { timeout: 0 }, async (t) => {
-  for (const { name, witness } of [...DIFFERENCES, ...OPEN_FAULTS]) {
-    const explanations = (await judge(witness)).violations.map(explanationOf);
-    t.ok(explanations.includes(name) && !explanations.includes(undefined), name, { explanations });
-  }
-});
+if (!IS_QUICK)
+  t.test('each known violation still occurs', { timeout: 0 }, async (t) => {
+    for (const { name, witness } of [...DIFFERENCES, ...OPEN_FAULTS]) {
+      const explanations = (await judge(witness)).violations.map(explanationOf);
+      t.ok(explanations.includes(name) && !explanations.includes(undefined), name, { explanations });
+    }
+  });
 
 t.test('the manual lists each difference', async (t) => {
   const page = readFileSync(join(repository(import.meta.dirname), 'docs/design/promises.md'), 'utf8');
