@@ -332,9 +332,9 @@ function graceOf(
   { doomed, probed }: Expectation,
   cluster: Cluster,
 ): number {
-  // What a probe has found stopped in maintenance mode stays down, and so do its dependants.
   const demands = outages.map(({ demand }) => demand);
   const isCertain = demands.some((each) => doomed.has(nameOf(each)));
+  // What a probe has found stopped in maintenance mode stays down, and so do its dependants.
   if (failures.length > 0 || isCertain || (probed.size > 0 && unmet(cluster, demands).waiting.length > 0)) return 0;
   // No agent brings back what has gone with a node.
   if (outages.length > 0 && disturbances.length > 0 && !dependsOnAgents(cluster, demands)) return REACTION_GRACE_MS;

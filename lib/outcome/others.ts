@@ -2,6 +2,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
+import { sectionIn } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Copy, Lift } from '../services/copy.js';
 import { absenceOf, cleanUp, requestsSince } from '../services/lifts.js';
@@ -29,7 +30,7 @@ export function* laterChanges(expected: Expectation, cluster: Cluster): Iterable
   const revert = (copy: Copy): void => {
     for (const section of after.cib.child('configuration')?.elements() ?? []) {
       if (section.name === 'nodes') continue;
-      copy.configured(section.name)?.remove();
+      sectionIn(copy.cib, section.name)?.remove();
       copy.cib.child('configuration')?.append(section.clone());
     }
     cleanUp(copy, (name) => !scope.has(name) && isRedefined(expected, cluster, name));

@@ -51,8 +51,6 @@ export class Copy extends SimulatedCluster {
     return this.elements.get(id);
   }
 
-  configured = (name: string): Element | undefined => this.cib.child('configuration')?.child(name);
-
   /** Also for its members. */
   setMeta(resource: Resource, values: Readonly<Record<string, string>>): void {
     for (const element of new Set([...within(resource)].map(({ xml }) => this.element(xml.id))))

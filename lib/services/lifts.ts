@@ -11,7 +11,7 @@ import { targetRole } from '../../cib/cluster/target-role.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { isBan, UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
-import { sectionEntries } from '../../cib/view/view.js';
+import { sectionEntries, sectionIn } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Copy, Lift } from './copy.js';
 import { clearFailures, enableTicket, startNodes } from './explain/edit.js';
@@ -124,7 +124,7 @@ export function* requestsSince(before: Cluster, after: Cluster): Iterable<Lift> 
     if ((former && present && equal(former, present)) || !namesNodes(present ?? (former as Element))) continue;
     const apply: Lift['apply'] = (copy) => {
       copy.element(id)?.remove();
-      if (former) copy.configured('constraints')?.append(former.clone());
+      if (former) sectionIn(copy.cib, 'constraints')?.append(former.clone());
     };
     const text = `the constraint ${id} ${present ? 'exists' : 'is deleted'}`;
     for (const { resource } of locations.get(id ?? '') ?? [])

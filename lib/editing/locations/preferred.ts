@@ -51,7 +51,7 @@ export function withoutStickiness(
 
 /**
  * The resources that choose their own node. If each has the least stickiness, and those that must follow it have none,
- * any preference moves a service, but the load does not.
+ * any preference above 1 moves a service, but the load does not.
  */
 export function leadersOf({ cib, run }: Cluster): Set<string> {
   const cluster = unpackWithConstraints(cib, run.now);
