@@ -23,6 +23,13 @@ const OF_METADATA: readonly FindingCode[] = [
 
 const FATAL: readonly FindingCode[] = ['watchdog-unsafe', 'fences-node', 'copy-unfinished', 'password-masked'];
 
+/** An edit of another setting can resolve these. A draft may pass through them, and its commit decides. */
+const OF_OTHER_SETTINGS: readonly FindingCode[] = [
+  ...(['fencing-disabled', 'fence-device-missing', 'watchdog-unsafe', 'level-device-invalid'] as const),
+  ...(['ordering-cycle', 'colocations-contradict', 'order-not-promotable', 'colocation-without-effect'] as const),
+  ...(['attribute-overridden', 'parameter-not-unique', 'move-banned'] as const),
+];
+
 /** Whether an error refuses the writer's change. */
 const REFUSES: Readonly<Record<WriterKind, (error: CheckFinding) => boolean>> = {
   commit: () => true,
@@ -37,6 +44,8 @@ export interface GatePolicy {
   readonly writer: WriterKind;
   /** Without it, only the `serious` findings count as errors. */
   readonly strict: boolean;
+  /** The change edits a shadow copy. */
+  readonly isDraft?: boolean;
 }
 
 /** Whether a finding refuses a change that is not forced. */
@@ -44,7 +53,8 @@ export const blocks = (found: CheckFinding, { writer, strict }: GatePolicy): boo
   (found.serious === true || (strict && found.level === 'error')) && REFUSES[writer](found);
 
 /** In the relaxed mode, an error that does not block is a warning. As in crmsh, those about agents keep their level. */
-export function atPolicyLevel(found: CheckFinding, { strict }: GatePolicy): CheckFinding {
+export function atPolicyLevel(found: CheckFinding, { strict, isDraft }: GatePolicy): CheckFinding {
+  if (isDraft && OF_OTHER_SETTINGS.includes(found.code)) return { ...asWarning(found), serious: false };
   const isOfAgent = found.code === 'agent-metadata-invalid' || OF_METADATA.includes(found.code);
   return strict || found.serious || found.level !== 'error' || isOfAgent ? found : asWarning(found);
 }

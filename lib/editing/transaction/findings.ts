@@ -10,14 +10,11 @@ export const NO_FINDINGS: Verification = { violations: [], findings: [], refusal
 
 export const verificationFailed = (): CibError => new CibError('schema_validation', 'verification failed');
 
-export const verdictOn = async (
-  client: CibClient,
-  edits: Edits,
-  settings: TransactionSettings,
-): Promise<Verification> =>
-  settings.checks === 'none'
-    ? NO_FINDINGS
-    : verifyChange(withoutStatus(edits), client, settings.checks, settings.now());
+export async function verdictOn(client: CibClient, edits: Edits, settings: TransactionSettings): Promise<Verification> {
+  if (settings.checks === 'none') return NO_FINDINGS;
+  const isDraft = (client.original ?? client).backend === 'shadow';
+  return verifyChange(withoutStatus(edits), client, { ...settings.checks, isDraft }, settings.now());
+}
 
 /** Some commands edit a CIB with its status. That must not change the findings; a check that needs it asks the client. */
 function withoutStatus(edits: Edits): Edits {
