@@ -36,8 +36,11 @@ export class Copy extends SimulatedCluster {
   time: number;
   private elements: Map<string | undefined, Element> | undefined;
 
-  constructor(readonly original: Cluster) {
-    super(original.cib.clone(), Math.floor(original.run.now / 1000));
+  constructor(
+    readonly original: Cluster,
+    start: Cluster,
+  ) {
+    super(start.cib.clone(), Math.floor(original.run.now / 1000));
     this.time = original.run.now;
   }
 
@@ -85,9 +88,12 @@ export class Copy extends SimulatedCluster {
   }
 }
 
-/** The scheduler's result once every action has succeeded. A clone that runs nowhere has no promotion scores yet. */
-export function played(cluster: Cluster, lifts: readonly Pick<Lift, 'apply'>[]): Cluster {
-  const copy = new Copy(cluster);
+/**
+ * The scheduler's result once every action has succeeded. A clone that runs nowhere has no promotion scores yet.
+ * @param start the state in which the lifts apply: the cluster, or an earlier play of it
+ */
+export function played(cluster: Cluster, lifts: readonly Pick<Lift, 'apply'>[], start = cluster): Cluster {
+  const copy = new Copy(cluster, start);
   for (const { apply } of lifts) apply(copy);
   copy.score(({ xml: { id = '' } }) => copiesOf(cluster, { id }).every(({ activeNodes }) => activeNodes.length === 0));
   const simulated = new SimulatedCluster(copy.cib, Math.floor(copy.time / 1000));

@@ -9,7 +9,7 @@ import { groupBy } from '../../cib/order/lists.js';
 import { stampText } from '../../cib/time/text.js';
 import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
 import { type Lift, played } from './copy.js';
-import { copiesOf, type Demand, demandsMetBy, scheduledCount, willRun } from './demands.js';
+import { copiesOf, type Demand, demandsMetBy, nameOf, scheduledCount, willRun } from './demands.js';
 import { laterTimes } from './later.js';
 import { AGENTS, cleanUp } from './lifts.js';
 
@@ -23,6 +23,8 @@ export interface Shortfall {
   /** They are all requests. */
   readonly isRequested: boolean;
 }
+
+type Play = (lifts: readonly Lift[]) => Cluster;
 
 /** Of more lifts, all are named: finding those that matter takes a play for each. */
 const MAX_REDUCED_LIFTS = 8;
@@ -41,15 +43,21 @@ export function shortfallsOf(
   if (doubtful.length === 0) return [];
   const end = played(cluster, []);
   const short = doubtful.filter((demand) => !willRun(end, demand));
-  const kindOf = (demand: Demand): string =>
-    demand.isNew ? 'new' : scheduledCount(end, demand) > 0 ? 'partial' : 'lost';
+  const kindOf = (demand: Demand): string => {
+    if (demand.id !== nameOf(demand)) return 'numbered';
+    return demand.isNew ? 'new' : scheduledCount(end, demand) > 0 ? 'partial' : 'lost';
+  };
   const own = [...requests];
   const ending = [...waits];
   return [...groupBy(short, kindOf)].flatMap(([kind, same]) => {
     const related = kind === 'partial' && servicesNeededBy(cluster, same);
     const counts = ({ isPartial, service }: Lift): boolean =>
       !isPartial || (related && (!service || related.has(service)));
-    const excused = excusesOf(cluster, end, same, own.filter(counts), ending.filter(counts));
+    // A wait ends after the cluster has reacted to it, and stickiness can keep a resource where it has gone meanwhile.
+    // A spare instance of a unique clone may then replace a stopped one, so only the clone's own demand is judged so.
+    const start = kind !== 'numbered' && isReversible(cluster) ? end : cluster;
+    const play: Play = (lifts) => played(cluster, lifts, start);
+    const excused = excusesOf(cluster, end, play, same, own.filter(counts), ending.filter(counts));
     return same.map((demand) => {
       const lifts = excused.get(demand) ?? [];
       const isRequested = lifts.length > 0 && lifts.every((lift) => own.includes(lift));
@@ -62,6 +70,7 @@ export function shortfallsOf(
 function excusesOf(
   cluster: Cluster,
   end: Cluster,
+  play: Play,
   demands: readonly Demand[],
   requests: readonly Lift[],
   waits: readonly Lift[],
@@ -71,9 +80,9 @@ function excusesOf(
   const attempt = (candidates: readonly Lift[], isEligible = (_: Demand): boolean => true): Cluster => {
     const all = [...new Map(candidates.map((lift) => [lift.text, lift])).values()];
     if (all.length === 0 || open.length === 0) return end;
-    const lifted = played(cluster, all);
+    const lifted = play(all);
     const helped = open.filter((demand) => isEligible(demand) && willRun(lifted, demand));
-    const lifts = helped.length > 0 ? reduced(cluster, all, helped) : all;
+    const lifts = helped.length > 0 ? reduced(play, all, helped) : all;
     for (const demand of helped) excused.set(demand, lifts);
     open = open.filter((demand) => !excused.has(demand));
     return lifted;
@@ -102,11 +111,15 @@ function excusesOf(
   return excused;
 }
 
-function reduced(cluster: Cluster, all: Lift[], demands: readonly Demand[]): Lift[] {
+/** Without quorum nothing starts again, and a node that is fenced now does not return by any lift. */
+const isReversible = ({ quorate, options, nodes }: Cluster): boolean =>
+  (quorate || options.noQuorumPolicy === 'ignore') && !nodes.some(({ online, unclean }) => online && unclean);
+
+function reduced(play: Play, all: Lift[], demands: readonly Demand[]): Lift[] {
   let needed = all;
   for (const lift of all.length > MAX_REDUCED_LIFTS ? [] : all) {
     const rest = needed.filter((each) => each !== lift);
-    const end = rest.length > 0 && played(cluster, rest);
+    const end = rest.length > 0 && play(rest);
     if (end && demands.every((demand) => willRun(end, demand))) needed = rest;
   }
   return needed;

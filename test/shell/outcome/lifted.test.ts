@@ -10,6 +10,12 @@ const STATEFUL = [
   'location primary pgs role=Promoted 100: n1',
 ];
 const UNIQUE = [`primitive ip ${DUMMY}`, 'clone ips ip meta globally-unique=true clone-node-max=1'];
+const STICKY_GROUP = [
+  `primitive fs ${DUMMY}`,
+  `primitive ip ${DUMMY}`,
+  'group shop fs ip meta resource-stickiness=1000',
+  'location only ip rule -100: #uname ne n1',
+];
 const link = (node: string, value: number): string => `crm_attribute -N ${node} -l reboot -n link -v ${value}`;
 
 for (const { site = BASE, setting = [], change, down } of [
@@ -34,6 +40,8 @@ for (const { site = BASE, setting = [], change, down } of [
   },
   { change: ['location l1 agents -inf: n1', 'location l2 agents -inf: n2'], down: /not running: agent/ },
   { site: UNIQUE, change: ['location l ips rule -inf: #uname ne n1'], down: /not running: ip:\d/ },
+  { site: STICKY_GROUP, change: ['location cli-ban-fs-on-n1 fs -inf: n1'], down: /not running: ip/ },
+  { site: STICKY_GROUP, change: ['node n1: n1 attributes standby=on'], down: /not running: ip/ },
   { site: STATEFUL, change: ['location l pgs -inf: n1'], down: /not promoted: pg/ },
   {
     change: [`primitive agent ${DUMMY} meta target-role=Stopped`, 'location l db rule -inf: not_defined x'],

@@ -30,6 +30,8 @@ const OUTAGES = [
   'clone-fail-block-colocation.xml standby DEM-2',
   'clone-fail-block-colocation.xml stop cl_bird6',
   'promoted-demote-block.xml standby dl380g5d',
+  // The primary has no promotion score, so it is not promoted again after the standby.
+  'promoted-allow-start.xml standby sles11-a',
   // There is no quorum.
   'quorum-4.xml standby hadev2',
   'quorum-5.xml standby hadev2',
