@@ -1,15 +1,19 @@
 /** Under ACLs, a user who may not write a password reads a mask. */
-import { type Field, maskedValue, SECRET, SECRET_NAMES, secretFields, WITHHELD_DIGEST } from '../options/secrets.js';
+import { type Field, fieldsOf, maskedValue, SECRET, SECRET_NAMES, WITHHELD_DIGEST } from '../options/secrets.js';
 import type { Element } from '../xml/element.js';
+
+/** What such a user reads in place of a value. */
+export const restrictedValue = (name: string, value: string): string =>
+  value === '' || value === SECRET ? value : maskedValue(name, value, SECRET_NAMES, 'request');
 
 /** Changes the copy that the user will read. */
 export function maskPasswords(view: Element, mayWrite: (element: Element) => boolean): void {
   const states = view.child('status')?.elements('node_state') ?? [];
   const parts = [view.child('configuration'), ...states.map((state) => state.child('transient_attributes'))];
   const fields = parts
-    .flatMap((part) => (part ? secretFields(part, SECRET_NAMES) : []))
-    .filter(({ element, value }) => value !== '' && value !== SECRET && !mayWrite(element));
-  for (const { name, value, set } of fields) set(maskedValue(name, value, SECRET_NAMES));
+    .flatMap((part) => (part ? fieldsOf(part, (name, value) => restrictedValue(name, value) !== value) : []))
+    .filter(({ element }) => !mayWrite(element));
+  for (const { name, value, set } of fields) set(restrictedValue(name, value));
   const names = maskedParameters(view, fields);
   for (const state of names.size > 0 ? states : [])
     for (const history of state.child('lrm')?.child('lrm_resources')?.elements() ?? [])

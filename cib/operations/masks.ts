@@ -4,12 +4,16 @@ import {
   type Field,
   fieldsOf,
   HIDDEN,
+  hasEditedMask,
   hasMaskedPart,
   MASK,
+  RECIPIENT,
   replaceSecretParts,
   SECRET_NAMES,
+  type SecretPart,
   secretParts,
   WITHHELD_DIGEST,
+  withMaskedParts,
 } from '../options/secrets.js';
 import { CibError } from '../result/error.js';
 import type { Element } from '../xml/element.js';
@@ -29,11 +33,23 @@ function maskedBy(editor: Editor): Element[] {
 
 /** What a field belongs to, from the most exact description to the least: a writer may generate other ids. */
 function keysOf({ element, attribute, name }: Field): string[] {
-  const owner = name === '' ? element.parent : element.parent?.parent;
+  const owner = name === '' || element.name === RECIPIENT ? element.parent : element.parent?.parent;
   const place = `${element.name} ${attribute} ${name}`;
   const state = element.name === 'lrm_rsc_op' ? owner?.parent?.parent?.parent?.id : undefined;
   const byOwner = `${place} in ${element.parent?.name} of ${state ?? ''} ${owner?.id ?? ''}`;
   return [`${byOwner} ${element.id}`, ...(state === undefined ? [`${place} ${element.id}`, byOwner] : [])];
+}
+
+/** Finds the values that a field had in an earlier tree. */
+function storedValuesIn(root: Element): (field: Field) => string[] {
+  const values = new Map<string, Set<string>>();
+  for (const field of fieldsOf(root, () => true))
+    for (const key of keysOf(field)) values.set(key, (values.get(key) ?? new Set<string>()).add(field.value));
+  return (field) => [
+    ...(keysOf(field)
+      .map((key) => values.get(key))
+      .find(Boolean) ?? []),
+  ];
 }
 
 /**
@@ -43,32 +59,33 @@ function keysOf({ element, attribute, name }: Field): string[] {
 export function keepMaskedValues(editor: Editor): void {
   const elements = maskedBy(editor);
   if (elements.length === 0) return;
-  const before = new Map<string, Set<string>>();
   // In the copy, a removed element has its parent again.
-  for (const field of fieldsOf(editor.before().clone(), () => true))
-    for (const key of keysOf(field)) before.set(key, (before.get(key) ?? new Set<string>()).add(field.value));
+  const storedValues = storedValuesIn(editor.before().clone());
   for (const element of elements) {
     for (const own of fieldsOf(element.cloneShallow(), (_, value) => isMasked(value))) {
       const field = { ...own, element };
-      const values =
-        keysOf(field)
-          .map((key) => before.get(key))
-          .find(Boolean) ?? [];
-      const kept = new Set([...values].map((value) => restored(field, value)));
+      const kept = new Set(storedValues(field).map((value) => restored(field, value)));
       if (kept.size > 1 || kept.has(undefined)) throw ambiguity(field);
       for (const value of kept) editor.setAttribute(element, field.attribute, value as string);
     }
   }
 }
 
-/** The passwords in `after` that are masks, and for which `before` has no value to keep. */
+const countMasks = (value: string): number => value.split(MASK).length - 1;
+
+/** The passwords in `after` that would be stored as a mask, or an edited one, since `before` has no value to keep. */
 export function masksWithoutValue(before: Element, after: Element): Field[] {
   const isMask = (name: string, value: string): boolean =>
-    name !== '' && (value === HIDDEN ? SECRET_NAMES.test(name) : hasMaskedPart(name, value));
+    name !== '' &&
+    (value === HIDDEN ? SECRET_NAMES.test(name) : hasMaskedPart(name, value) || hasEditedMask(name, value));
   const masks = fieldsOf(after, isMask);
   if (masks.length === 0) return masks;
-  const known = new Set(fieldsOf(before, (name) => name !== '').flatMap(keysOf));
-  return masks.filter((field) => !keysOf(field).some((key) => known.has(key)));
+  const storedValues = storedValuesIn(before);
+  const isKept = (field: Field, stored: string): boolean =>
+    field.value === stored ||
+    // The CIB manager refuses an ambiguous mask itself.
+    (!hasEditedMask(field.name, field.value) && countMasks(restored(field, stored) ?? '') <= countMasks(stored));
+  return masks.filter((field) => !storedValues(field).some((stored) => isKept(field, stored)));
 }
 
 const ambiguity = ({ element, name, attribute }: Field): CibError =>
@@ -81,14 +98,15 @@ const ambiguity = ({ element, name, attribute }: Field): CibError =>
 function restored({ name, value, attribute }: Field, stored: string): string | undefined {
   if (value === WITHHELD_DIGEST) return attribute.endsWith('digest') ? stored : value;
   if (value === HIDDEN) return name === '' && attribute !== 'value' ? value : stored;
-  if (value === stored || value === replaceSecretParts(name, stored, () => HIDDEN)) return stored;
-  const parts = secretParts(name, stored);
+  if (value === stored || value === withMaskedParts(name, stored, 'request')) return stored;
+  const parts = secretParts(name, stored, 'request');
   let isAmbiguous = false;
-  const result = replaceSecretParts(name, value, ({ label, text }) => {
+  const original = ({ label, text }: SecretPart): string => {
     if (parts.length === 0 || !MASK.test(text)) return text;
-    const [original, ...others] = new Set(parts.filter((part) => part.label === label).map((part) => part.text));
-    isAmbiguous ||= original === undefined || others.length > 0;
-    return text.replace(MASK, () => original ?? '');
-  });
+    const [first, ...others] = new Set(parts.filter((part) => part.label === label).map((part) => part.text));
+    isAmbiguous ||= first === undefined || others.length > 0;
+    return text.replace(MASK, () => first ?? '');
+  };
+  const result = replaceSecretParts(name, value, original, 'request');
   return isAmbiguous ? undefined : result;
 }

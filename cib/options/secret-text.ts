@@ -1,7 +1,7 @@
 /** The search for secrets in free text: messages, logs and agents' output. Data is masked by name, in `secrets.ts`. */
 import type { Element } from '../xml/element.js';
 import { escapeAttribute } from '../xml/serialize.js';
-import { HIDDEN, replaceSecretParts, SECRET, SECRET_NAMES, secretFields, secretsOf } from './secrets.js';
+import { fieldName, HIDDEN, replaceSecretParts, SECRET, SECRET_NAMES, secretFields, secretsOf } from './secrets.js';
 
 export type TextMask = (text: string) => string;
 
@@ -142,7 +142,7 @@ export class SecretSearch {
 
   /** Another program's text. Masks every secret, and whatever else is labelled as one. */
   inOutput(output: string): string {
-    return this.everywhere(output).replace(/.+/g, (line) => replaceSecretParts('', line, () => HIDDEN, true));
+    return this.everywhere(output).replace(/.+/g, (line) => replaceSecretParts('', line, () => HIDDEN, 'message'));
   }
 
   /** @returns false if the text is no secret */
@@ -237,7 +237,7 @@ export function publicWordsOf(roots: readonly Element[], names: RegExp): IsPubli
     if (element.name !== 'nvpair' && element.name !== 'op')
       ids.push(element.id ?? '', element.get('uname') ?? '', element.get('type') ?? '');
     const value = element.get('value');
-    if (value !== undefined && secretsOf(element.get('name') ?? '', value, names).length === 0) values.add(value);
+    if (value !== undefined && secretsOf(fieldName(element, 'value'), value, names).length === 0) values.add(value);
   }
   const allIds = ids.join('\n');
   const isInValue = (word: string, { text, start }: Place): boolean =>

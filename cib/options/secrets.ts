@@ -48,6 +48,16 @@ const CREDENTIALS =
 /** Net-SNMP's options for the community and the passphrases, in parameters such as `trap_options`. */
 const SNMP_OPTION = /(?<!\S)(-[cAX])[ \t]*/g;
 const SNMP_PARAMETER = /(?:trap|snmp)_options$/;
+/** The name under which the value of an alert's recipient is masked. */
+export const RECIPIENT = 'recipient';
+/** A URL under such a name is a webhook, whose path or query is often its only credential. */
+const WEBHOOK_PARAMETER = /recipient$|hook/i;
+const URL_PATH = /:\/\/(?:[^\s/?]*@)?([^\s/?@]+[/?])([^\s"']+)/g;
+/** The command line of a database client, or a list of options that names a user. */
+const CLIENT_OPTIONS =
+  /(?<![\w.-])(?:mysql|maria|mongo|mydumper|myloader|xtrabackup|innobackupex)[\w.-]*[ \t](?:"[^"]*"|'[^']*'|[^;&|\n])*|^\s*(?=-)(?=(?:.*\s)?--?u).*/g;
+/** A container publishes a port with the same option. */
+const ATTACHED_PASSWORD = /(?<!\S)(-p)(?![\d.]+:[\d:]+(?:\/\w+)?(?!\S))(?=\S)/g;
 /** ODBC quotes with braces. */
 const QUOTED = /"((?:\\.|[^"\\])*)"|'([^']*)'|\{((?:\}\}|[^}]){1,256})\}(?=;|$)/y;
 /** The extent of an unquoted secret, by the character before its label. */
@@ -99,9 +109,32 @@ function labelledParts(
   return parts;
 }
 
+/** The secrets that only their place reveals: the path of a webhook, and `-pPASSWORD`. */
+function unnamedParts(name: string, value: string): SecretPart[] {
+  const paths = WEBHOOK_PARAMETER.test(name) ? [...value.matchAll(URL_PATH)] : [];
+  const commands = value.includes('-p') ? [...value.matchAll(CLIENT_OPTIONS)] : [];
+  const isOfClient = (_: string, at: number): boolean =>
+    commands.some(({ 0: command, index }) => index <= at && at < index + command.length);
+  return [
+    ...paths.map(({ 0: url, 1: label = '', 2: text = '', index }) => ({
+      label,
+      start: index + url.length - text.length,
+      text,
+    })),
+    ...(commands.length > 0 ? labelledParts(value, ATTACHED_PASSWORD, isOfClient) : []),
+  ];
+}
+
+/**
+ * Where secrets are looked for. Every replica of the CIB must find the same ones in a `request`, so a further kind
+ * there needs a new protocol version.
+ */
+export type Reading = 'value' | 'message' | 'request';
+
 /** The secrets in a URL, connection string, option list or command line, in order. */
-export function secretParts(name: string, value: string, isMessage = false): SecretPart[] {
+export function secretParts(name: string, value: string, reading: Reading = 'value'): SecretPart[] {
   if (!MAY_HAVE_PARTS.test(value)) return [];
+  const isMessage = reading === 'message';
   const [, label = '', rest] = (!isMessage && SINGLE_ASSIGNMENT.exec(value)) || [];
   if (rest !== undefined && SECRET_NAMES.test(label)) return [{ label, start: label.length + 1, text: rest }];
   const credentials = [...value.matchAll(CREDENTIALS)].map((match) => {
@@ -116,6 +149,7 @@ export function secretParts(name: string, value: string, isMessage = false): Sec
     ),
     ...(SNMP_PARAMETER.test(name) ? labelledParts(value, SNMP_OPTION, () => true) : []),
     ...credentials,
+    ...(reading === 'request' ? [] : unnamedParts(name, value)),
   ];
   const parts: SecretPart[] = [];
   for (const part of found.sort((a, b) => a.start - b.start)) {
@@ -132,11 +166,11 @@ export function replaceSecretParts(
   name: string,
   value: string,
   replace: (part: SecretPart) => string,
-  isMessage = false,
+  reading?: Reading,
 ): string {
   let result = '';
   let end = 0;
-  for (const part of secretParts(name, value, isMessage)) {
+  for (const part of secretParts(name, value, reading)) {
     result += value.slice(end, part.start) + replace(part);
     end = endOf(part);
   }
@@ -151,14 +185,24 @@ export const MASK = /(?<!\*)\*{6}(?!\*)/;
 export const hasMaskedPart = (name: string, value: string): boolean =>
   value.includes(HIDDEN) && secretParts(name, value).some(({ text }) => MASK.test(text));
 
-export const withMaskedParts = (name: string, value: string): string => replaceSecretParts(name, value, () => HIDDEN);
+/** Asterisks with at most one other character, as a slip in an editor leaves of the mask. */
+const isEditedMask = (text: string): boolean => text.length > 3 && !MASK.test(text) && /^\**[^*]?\**$/.test(text);
+
+export const hasEditedMask = (name: string, value: string): boolean =>
+  value.includes('**') && secretsOf(name, value, SECRET_NAMES).some(({ text }) => isEditedMask(text));
+
+export const editedMaskProblem = (name: string): string =>
+  `${name}: the mask ${HIDDEN} was edited; leave it as it is, or type the whole password`;
+
+export const withMaskedParts = (name: string, value: string, reading?: Reading): string =>
+  replaceSecretParts(name, value, () => HIDDEN, reading);
 
 const isWholeSecret = (name: string, secret: RegExp): boolean => name !== '' && secret.test(name);
 
 /** @param secret the names whose whole value is masked; undefined turns masking off */
-export function maskedValue(name: string, value: string, secret: RegExp | undefined): string {
+export function maskedValue(name: string, value: string, secret: RegExp | undefined, reading?: Reading): string {
   if (!secret) return value;
-  return isWholeSecret(name, secret) ? HIDDEN : withMaskedParts(name, value);
+  return isWholeSecret(name, secret) ? HIDDEN : withMaskedParts(name, value, reading);
 }
 
 /** The secrets that `maskedValue` would replace, so that they can be found in other text. */
@@ -166,25 +210,27 @@ export function secretsOf(name: string, value: string, secret: RegExp): SecretPa
   const parts = isWholeSecret(name, secret) ? [{ label: name, start: 0, text: value }] : secretParts(name, value);
   // If a command follows the assignment after all, other text has only the first word.
   const firstWords =
-    !isWholeSecret(name, secret) && SINGLE_ASSIGNMENT.test(value) ? secretParts(name, value, true) : [];
+    !isWholeSecret(name, secret) && SINGLE_ASSIGNMENT.test(value) ? secretParts(name, value, 'message') : [];
   const shorter = firstWords.filter(({ text }) => parts.every((part) => part.text !== text));
   return [...parts, ...shorter].filter(({ text }) => text !== '' && text !== HIDDEN);
 }
 
-const nameOf = (element: Element, attribute: string): string => (attribute === 'value' && element.get('name')) || '';
+/** The name under which an XML attribute is masked. */
+export const fieldName = (element: Element, attribute: string): string =>
+  attribute !== 'value' ? '' : element.name === RECIPIENT ? RECIPIENT : (element.get('name') ?? '');
 
 export const maskedAttribute = (
   element: Element,
   attribute: string,
   value: string,
   secret: RegExp | undefined,
-): string => maskedValue(nameOf(element, attribute), value, secret);
+): string => maskedValue(fieldName(element, attribute), value, secret);
 
 /** An XML attribute or comment. */
 export interface Field {
   readonly element: Element;
   readonly attribute: string;
-  /** For the value of a name-value pair, its name; otherwise empty. */
+  /** For the value of a name-value pair, its name, and for that of a recipient `RECIPIENT`; otherwise empty. */
   readonly name: string;
   readonly value: string;
   set(value: string): void;
@@ -199,7 +245,7 @@ export function fieldsOf(
   for (let at = 0; at < root.flat.length; at += 2) {
     const attribute = root.flat[at] as string;
     const value = root.flat[at + 1] as string;
-    const name = nameOf(root, attribute);
+    const name = fieldName(root, attribute);
     if (attribute !== 'id' && predicate(name, value))
       found.push({ element: root, attribute, name, value, set: (text) => void root.set(attribute, text) });
   }

@@ -13,7 +13,7 @@ import { systemAccounts } from '../../lib/os/accounts.js';
 import { runDaemon } from '../../lib/os/processes/lifetime.js';
 import { systemClock } from '../../lib/os/time/clock.js';
 import { AttributesDriver } from './driver.js';
-import { equivalentRequests, narrowedRequest } from './permission.js';
+import { equivalentRequests, maskedReply, narrowedRequest } from './permission.js';
 import { StatusSection } from './status.js';
 import type { AttributeAlert } from './writes.js';
 
@@ -71,7 +71,8 @@ export const runAttributes = (args: readonly string[]): Promise<number> =>
     });
     overwritten = (by) => driver.overwritten(by);
     const path = `${runDirectories(env)[0]}/attributes`;
-    const close = await serve(guarded(driver, equivalentRequests(driver), env, NAME, narrowedRequest(driver)), {
+    const service = guarded(driver, equivalentRequests(driver), env, NAME, narrowedRequest(driver), maskedReply);
+    const close = await serve(service, {
       path,
       mode: 0o666,
       accounts: systemAccounts,

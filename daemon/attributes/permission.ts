@@ -1,9 +1,10 @@
+import { restrictedValue } from '../../cib/acl/passwords.js';
 import type { Request } from '../../cib/operations/request.js';
 import type { Element } from '../../cib/xml/element.js';
 import { xpathLiteral } from '../../cib/xpath/literal.js';
-import type { AttributeUpdate } from '../../lib/clients/attributes/attributes.js';
+import type { AttributeUpdate, AttributeValue } from '../../lib/clients/attributes/attributes.js';
 import { ATTRIBUTES_REQUEST, type AttributesRequest } from '../../lib/clients/attributes/live.js';
-import { type Equivalent, WRITING_STATUS } from '../../lib/clients/cib/guard.js';
+import { type Equivalent, type ReplyMask, WRITING_STATUS } from '../../lib/clients/cib/guard.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import { checkRequest } from '../../lib/shape/request.js';
 import { type Attribute, type AttributeTable, clearedFailures, namesOf, namesSetOn } from './attribute.js';
@@ -46,6 +47,19 @@ export const narrowedRequest =
     );
     return { kind: 'update', updates, wait: 'no' } satisfies AttributesRequest;
   };
+
+/** As in the CIB, a user who may not write a password reads a mask. */
+export const maskedReply: ReplyMask = async (body, reply, may) => {
+  if (checkRequest(body, ATTRIBUTES_REQUEST).kind !== 'query') return reply;
+  const shown: AttributeValue[] = [];
+  for (const each of reply as readonly AttributeValue[]) {
+    const { name, node } = each;
+    const value = restrictedValue(name, each.value);
+    const write: AttributesRequest = { kind: 'update', updates: [{ name, node, value: OTHER_VALUE }], wait: 'no' };
+    shown.push(value === each.value || (await may(write)) ? each : { ...each, value });
+  }
+  return shown;
+};
 
 class Permissions {
   constructor(

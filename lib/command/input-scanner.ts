@@ -4,7 +4,7 @@
  */
 
 import { MIN_DISTINCT_LENGTH, type SecretSearch } from '../../cib/options/secret-text.js';
-import { HIDDEN, secretsOf } from '../../cib/options/secrets.js';
+import { HIDDEN, RECIPIENT, secretsOf } from '../../cib/options/secrets.js';
 
 export interface InputWord {
   readonly text: string;
@@ -50,10 +50,12 @@ export class InputScanner {
   /** Reads the words of one command or statement. */
   addWords(words: readonly InputWord[]): this {
     let isTotem = false;
+    let isAlert = false;
     let headLength = 0;
     for (const [at, word] of words.entries()) {
       // Corosync's token is a timeout.
       isTotem ||= /^totem\b/.test(word.text);
+      isAlert ||= word.text === 'alert';
       const [, name = word.text, value] = ASSIGNMENT.exec(word.text) ?? [];
       const isLabel = this.isSecretName(name) && !(isTotem && name.endsWith('token'));
       if (isLabel) headLength = HEAD_WORDS;
@@ -61,6 +63,7 @@ export class InputScanner {
       if (!OPTION_OR_FILE.test(word.text)) headLength++;
       if (isLabel && value) this.addWithin(word, name, value, true);
       else this.addParts(word, value === undefined ? '' : name, value ?? word.text);
+      if (isAlert) this.addParts(word, RECIPIENT, value ?? word.text);
       if (isLabel && !value) this.addDetached(name, value === '', words.slice(at + 1, at + 4));
     }
     return this;

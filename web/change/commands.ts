@@ -1,6 +1,5 @@
 /** Turns lines of pcs into edits of the configuration. */
 
-import { MASK } from '../../cib/options/secrets.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { isKnown } from '../../cib/schema/versions.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -128,7 +127,8 @@ export async function editedBy(
   });
   refuseRepeatedLevels(base, cib);
   // A line may quote a masked secret, possibly inside a longer value, so restore the originals.
-  if (lines.some((line) => MASK.test(line))) restoreSecrets(new Configuration(base), cib.child('configuration') ?? cib);
+  if (lines.some((line) => line.includes('**')))
+    restoreSecrets(new Configuration(base), cib.child('configuration') ?? cib);
   return { cib, remarks };
 }
 

@@ -1,5 +1,5 @@
 /** Makes the edits of a form as the shell's `set` and `unset` do. */
-import { HIDDEN, MASK, secretParts } from '../../cib/options/secrets.js';
+import { editedMaskProblem, MASK, secretParts } from '../../cib/options/secrets.js';
 import { CibError } from '../../cib/result/error.js';
 import { settingsOf } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
@@ -16,11 +16,7 @@ function unmasked(workspace: Workspace, { object, scope, name }: ValueEdit, valu
   const masks = parts.filter((text) => MASK.test(text));
   // A mask that no longer stands for a password would be stored in its place.
   const isStray = value.split(MASK).length - 1 > masks.length;
-  if (isStray || parts.some((text) => text.includes('***') && !MASK.test(text)))
-    throw new CibError(
-      'EINVAL',
-      `${name}: the mask ${HIDDEN} was edited; leave it as it is, or type the whole password`,
-    );
+  if (isStray) throw new CibError('EINVAL', editedMaskProblem(name));
   if (masks.length === 0) return value;
   const pair = new Element('nvpair', { name, value });
   const kind = scope === 'meta' ? 'meta_attributes' : 'instance_attributes';

@@ -1,5 +1,5 @@
 import type { Request } from '../../../cib/operations/request.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { Caller, DaemonService } from '../../ipc/service.js';
 import { isSameName } from '../membership/registry.js';
@@ -15,6 +15,12 @@ import { openLive } from './live.js';
  * @throws CibError if the request is malformed or requires root
  */
 export type Equivalent = (body: unknown, nodes: readonly Element[]) => Iterable<Request>;
+
+/**
+ * Masks the secrets in a reply to an unprivileged user.
+ * @param may whether that user may send another request
+ */
+export type ReplyMask = (body: unknown, reply: unknown, may: (body: unknown) => Promise<boolean>) => unknown;
 
 /** A user's requests that wait to be checked. */
 interface Queue {
@@ -35,6 +41,7 @@ export function guarded(
   env: ClientEnvironment,
   program: string,
   narrow = (body: unknown): unknown => body,
+  mask: ReplyMask = (_, reply) => reply,
 ): DaemonService {
   const queues = new Map<string, Queue>();
   /** @returns the request to perform */
@@ -64,11 +71,16 @@ export function guarded(
     queue.last = checked.then(dequeue, dequeue);
     return checked;
   };
+  const perform = async (checked: unknown, caller: Caller): Promise<unknown> => {
+    const may = async (other: unknown): Promise<boolean> =>
+      (await enqueue(other, caller).catch(ignoreCibError)) !== undefined;
+    return mask(checked, await service.request(checked, caller), may);
+  };
   return {
     request: (body, caller) =>
       caller.privileged
         ? service.request(body, caller)
-        : enqueue(body, caller).then((checked) => service.request(checked, caller)),
+        : enqueue(body, caller).then((checked) => perform(checked, caller)),
     gone: (caller) => service.gone?.(caller),
   };
 }

@@ -73,7 +73,7 @@ export const CODES = {
   ],
   'secret-reused': ['warning', "A new resource's `lrm://` gets the secret of a former resource with its id."],
   'secret-replaced': ['warning', 'A value in clear text replaces the `lrm://` of a secret.'],
-  'password-masked': ['error', 'A new password is the mask `******`, and the cluster has no value to keep for it.'],
+  'password-masked': ['error', 'A password is an edited mask, or the mask `******` with no stored value to keep.'],
   'setting-unsupported': ['warning', "The snapshot's Pacemaker lacks a setting, so a commit there would be refused."],
 
   // Agents

@@ -1,6 +1,6 @@
 /** An edit as lists of values. They leave out what front ends choose differently: generated ids, and an order without meaning. */
 import { ATTRIBUTE_SETS, CONTAINERS } from '../../../cib/document/elements.js';
-import { HIDDEN, maskedValue, SECRET, secretsOf } from '../../../cib/options/secrets.js';
+import { fieldName, HIDDEN, maskedValue, SECRET, secretsOf } from '../../../cib/options/secrets.js';
 import { withoutEach } from '../../../cib/order/lists.js';
 import { BOOKKEEPING } from '../../../cib/patch/rebase.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
@@ -123,7 +123,7 @@ class ContentReader {
       remember(content, HIDDEN, [value]);
       return HIDDEN;
     }
-    const name = (attribute === 'value' && element.get('name')) || '';
+    const name = fieldName(element, attribute);
     return this.hide(name, value, name || `${element.name} ${attribute}`, content);
   }
 

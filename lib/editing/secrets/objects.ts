@@ -5,6 +5,7 @@ import {
   maskedAttribute,
   maskedCopy,
   maskedValue,
+  RECIPIENT,
   secretFields,
   secretsOf,
 } from '../../../cib/options/secrets.js';
@@ -28,7 +29,8 @@ export function maskedLine(original: string, secret: RegExp | undefined): string
   // Corosync's token is a timeout.
   const withoutTotemToken = original.replace(/(\btotem\b.*)\btoken[ =]\d+\b/, '$1');
   if (withoutTotemToken !== original && maskedLine(withoutTotemToken, secret) === withoutTotemToken) return original;
-  const line = maskedValue(/\b\w+_options\b/.exec(original)?.[0] ?? '', original, secret);
+  const alert = /\b(?:alert|recipient)\b|hook/.test(original) ? RECIPIENT : '';
+  const line = maskedValue(alert, maskedValue(/\b\w+_options\b/.exec(original)?.[0] ?? '', original, secret), secret);
   const found = [...line.matchAll(/[\w.-]+/g)].find(([word]) => isSecretName(word, secret));
   if (!found) return line;
   const end = (found.index ?? 0) + found[0].length;
@@ -44,7 +46,10 @@ export function maskedEntry(original: JournalEntry, secret: RegExp | undefined):
   let command = maskedLine(entry.command, secret);
   // Parsing every patch of a long journal would be slow.
   const names = [...entry.patch.matchAll(/ name="([^"]*)"/g)];
-  if (command === entry.command && names.some(([, name = '']) => secret.test(name) || name.endsWith('_options')))
+  const mayHaveSecrets =
+    entry.patch.includes(`<${RECIPIENT} `) ||
+    names.some(([, name = '']) => secret.test(name) || name.endsWith('_options'));
+  if (command === entry.command && mayHaveSecrets)
     for (const { name, value } of secretFields(parseXml(entry.patch), secret))
       for (const { text } of secretsOf(name, value, secret)) command = command.replaceAll(text, HIDDEN);
   return { ...entry, command };

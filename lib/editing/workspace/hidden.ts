@@ -1,8 +1,10 @@
 import { MEMBERS } from '../../../cib/document/elements.js';
 import {
+  editedMaskProblem,
   type Field,
   fieldsOf,
   HIDDEN,
+  hasEditedMask,
   hasMaskedPart,
   MASK,
   maskedValue,
@@ -29,7 +31,8 @@ import type { Configuration } from './configuration.js';
  */
 export function restoreSecrets(configuration: Configuration, draft: Element, draftKind?: ObjectKind): void {
   const changes: [Field, string][] = [];
-  for (const owner of new Set(fieldsOf(draft, (_, value) => MASK.test(value)).map(({ element }) => ownerOf(element)))) {
+  const masks = fieldsOf(draft, (name, value) => MASK.test(value) || hasEditedMask(name, value));
+  for (const owner of new Set(masks.map(({ element }) => ownerOf(element)))) {
     const kind = kindOf(owner);
     const id = owner.id ?? owner.get('uname') ?? draftKind?.defaultId ?? '';
     const stored = kind ? configuration.findAs(kind, id) : configuration.findResource(id);
@@ -38,6 +41,10 @@ export function restoreSecrets(configuration: Configuration, draft: Element, dra
       // A new comment may quote masked output.
       if (key === 'comment' && !originals?.has(key)) continue;
       const candidates = originals?.get(key) ?? [];
+      const edited = fields.find(
+        ({ name, value }) => hasEditedMask(name, value) && candidates.every((each) => each.value !== value),
+      );
+      if (edited) throw new CibError('EINVAL', `${id}: ${editedMaskProblem(edited.name || edited.attribute)}`);
       // A snapshot stores masks, so there is nothing to restore.
       if (candidates.length > 0 && candidates.every(isStoredMask)) continue;
       const matches = originalsOf(fields, candidates);

@@ -1,7 +1,7 @@
 import { CONTAINERS, MEMBERS } from '../../../cib/document/elements.js';
 import type { Conflict, ConflictKind, ConflictValue } from '../../../cib/merge/conflict.js';
 import { isWrapper } from '../../../cib/merge/table.js';
-import { maskedAttribute, maskedValue } from '../../../cib/options/secrets.js';
+import { maskedAttribute } from '../../../cib/options/secrets.js';
 import { REFERENCE_ELEMENTS } from '../../../cib/references/table.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -150,6 +150,6 @@ function summary(element: Element, secret: RegExp | undefined): string {
   const label = (part: Element): string => (MEMBERS.has(part.name) ? (part.id ?? '') : part.name);
   const attributes = element
     .attributes()
-    .flatMap(([name, value]) => (name === 'id' ? [] : `${name}=${maskedValue('', value, secret)}`));
+    .flatMap(([name, value]) => (name === 'id' ? [] : `${name}=${maskedAttribute(element, name, value, secret)}`));
   return `[${[...attributes, ...element.elements().flatMap(words)].join(' ')}]`;
 }

@@ -3,6 +3,7 @@ import t from 'tap';
 import { accessOf } from '../../../cib/acl/access.js';
 import { parameterDigest } from '../../../cib/cluster/operations/digest.js';
 import { Cib } from '../../../cib/document/cib.js';
+import { masksWithoutValue } from '../../../cib/operations/masks.js';
 import { perform } from '../../../cib/operations/perform.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { parseXml } from '../../../cib/xml/parse.js';
@@ -71,4 +72,25 @@ t.test('a mask keeps the value that it stands for', async (t) => {
     t.equal(stored(), original.replace(from, to), `${user}: ${from}`);
   }
   await t.rejects(open().replace('root', masked.replace('//me:', '//you:')), { code: 'EINVAL' });
+});
+
+t.test('a mask that would be stored is found', async (t) => {
+  const of = (name: string, value: string) =>
+    parseXml(primitive('db', pairs('instance_attributes', 'p', { [name]: value })));
+  for (const [name, stored, written, isFound] of [
+    ['url', 'pg://host/db', 'pg://me:******@host/db', true],
+    ['options', 'ro', 'ro,password=******', true],
+    ['url', 'pg://me:x@host/db', 'pg://me:*****@host/db', true],
+    ['password', 'x', '*****', true],
+    ['password', 'x', '***y***', true],
+    // The CIB manager does not restore these.
+    ['webhook', 'https://host/x', 'https://host/******', true],
+    ['check', 'mysql -px', 'mysql -p******', true],
+    ['url', 'pg://me:x@host/db', 'pg://me:******@other/db', false],
+    ['url', 'pg://me:x@host/db', 'pg://me:ab***cd@host/db', false],
+    ['password', 'x', '******', false],
+    ['password', '*****', '*****', false],
+    ['banner', 'x', '*****', false],
+  ] as const)
+    t.equal(masksWithoutValue(of(name, stored), of(name, written)).length > 0, isFound, `${stored} to ${written}`);
 });

@@ -42,6 +42,13 @@ const VALUES = [
   'db://me:«/a/b@c»@db:1/x',
   'http://[::1]:80/a@b db://a:1,b:2/x?user=a@b',
   'secret1:1;secret2:2',
+  'mysqladmin -uroot -p«x» ping && mkdir -pv a',
+  `/usr/bin/mariadb -e "a; b" -p'«a b»' db`,
+  'mysql -p«1234»',
+  'mysql -p db',
+  '-p«x» -u root',
+  'run --name mysql -p3306:3306 -p127.0.0.1:1:2/tcp db',
+  'ssh -p22 -u',
 ];
 
 t.test('only the secret part of a longer value is masked', async (t) => {
@@ -50,6 +57,22 @@ t.test('only the secret part of a longer value is masked', async (t) => {
     for (const value of [marked.replace(/[«»]/g, ''), expected])
       t.equal(maskedValue('trap_options', value, SECRET_NAMES), expected);
   }
+});
+
+t.test('the path of a webhook is masked', async (t) => {
+  for (const marked of [
+    'https://hooks.example/«T0/B0/x»',
+    'https://me:«x»@hooks.example:8443/«a?sig=y»',
+    'https://hooks.example?«sig=y»',
+    'https://hooks.example/',
+    'file:///var/log/alerts',
+    'root@example.org',
+  ]) {
+    const value = marked.replace(/[«»]/g, '');
+    for (const name of ['recipient', 'webhook_url'])
+      t.equal(maskedValue(name, value, SECRET_NAMES), marked.replace(/«.*?»/g, HIDDEN));
+  }
+  t.equal(maskedValue('statusurl', 'http://a/status', SECRET_NAMES), 'http://a/status');
 });
 
 t.test('both readings of a single assignment are secrets', async (t) => {

@@ -30,19 +30,21 @@ const ROUTES = [
   'crm -F configure load update $T/embedded.crm',
   'crm -F resource param b set url https://me:hunter20@db/',
   'pcs alert create path=/bin/true id=mail options password=hunter21; pcs alert recipient add mail value=root options api_key=hunter22',
+  'pcs alert recipient add mail value=https://chat.example/hunter23; crm configure alert chat /bin/true to https://chat.example/hunter24',
   'crm cib new s; crm -c s resource param a set password hunter12; crm resource param a set password hunter13',
 ];
 
 const EMBEDDED = `# old password: hunter30
-primitive b ocf:metronome:Dummy params options="user=app,pass=hunter31,vers=3.0" erlang_cookie=hunter32 args="--password hunter33"
+primitive b ocf:metronome:Dummy params options="user=app,pass=hunter31,vers=3.0" erlang_cookie=hunter32 args="--password hunter33" check="mysql -uroot -phunter39"
 bundle box docker image=db options="-e DB_PASSWORD=hunter34" meta target-role=Stopped
-alert snmp /bin/true attributes trap_community=hunter35 trap_options="-A hunter36" to "https://chat.example/in?token=hunter37"
+alert snmp /bin/true attributes trap_community=hunter35 trap_options="-A hunter36" to "https://chat.example/in?token=hunter37" to https://chat.example/T0/hunter38
 `;
 
 const COMMANDS = [
   'configure show',
   'configure show xml',
   'configure blame a',
+  'configure blame a; crm -o json configure blame chat',
   'cib log 100',
   'cib log a',
   'cib status s',

@@ -1,5 +1,5 @@
 /** Checks the assignment or removal of one value. */
-import { HIDDEN, hasMaskedPart } from '../../../../cib/options/secrets.js';
+import { editedMaskProblem, HIDDEN, hasEditedMask, hasMaskedPart } from '../../../../cib/options/secrets.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { allowedValues } from '../../../../cib/schema/faults.js';
 import { isPlainSet, nameOfPair } from '../../../../cib/view/view.js';
@@ -11,7 +11,7 @@ import type { Workspace } from '../../../../lib/editing/workspace.js';
 import { numericScore } from '../../../syntax/rule.js';
 import { canonical, roleName, vocabularyOf } from '../../../syntax/vocabulary.js';
 import { schemaOf } from './known.js';
-import { masked, pathOf } from './text.js';
+import { masked, nameToMask, pathOf } from './text.js';
 
 /** Matches no name, so that only the secret parts of a value are masked. */
 const NO_NAMES = /^(?!)/;
@@ -26,8 +26,9 @@ export function assignment(workspace: Workspace, place: ValuePlace, value: strin
   // What `show flat` prints in place of a value stands for that value.
   const shown = stored === undefined ? [] : [stored, HIDDEN, masked(place, stored, NO_NAMES)];
   if (shown.includes(value)) return undefined;
-  if (value === HIDDEN || hasMaskedPart(name, value))
+  if (value === HIDDEN || hasMaskedPart(nameToMask(place), value))
     throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
+  if (hasEditedMask(nameToMask(place), value)) throw new CibError('EINVAL', editedMaskProblem(name));
   if (scope.type !== 'attributes') return { ...place, value };
   const schema = schemaOf(workspace, object, scope);
   const names = schema?.names('attribute') ?? [name];

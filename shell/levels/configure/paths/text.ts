@@ -1,5 +1,5 @@
 /** Paths and values as `show flat` prints them and `set` reads them. */
-import { maskedValue } from '../../../../cib/options/secrets.js';
+import { fieldName, maskedValue } from '../../../../cib/options/secrets.js';
 import { type ConfiguredObject, isOptions, objectKey, type ValuePlace } from '../../../../lib/editing/objects.js';
 import type { Workspace } from '../../../../lib/editing/workspace.js';
 import type { Word } from '../../../grammar/words.js';
@@ -49,7 +49,10 @@ export function decodeEscapes(word: Word, line: string): Word {
 }
 
 /** A value with its secrets masked. The name of an XML attribute does not make its value a secret. */
-export const masked = ({ scope, name }: ValuePlace, value: string, secret: RegExp | undefined): string =>
-  maskedValue(scope.type === 'attributes' ? '' : name, value, secret);
+export const masked = (place: ValuePlace, value: string, secret: RegExp | undefined): string =>
+  maskedValue(nameToMask(place), value, secret);
+
+export const nameToMask = ({ scope, name }: ValuePlace): string =>
+  scope.type === 'attributes' ? fieldName(scope.element, name) : name;
 
 export const onOneLine = (value: string): string => value.replaceAll('\n', '\\n').replaceAll('\r', '\\r');

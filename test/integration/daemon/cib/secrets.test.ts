@@ -154,6 +154,14 @@ t.test('no writer stores a mask, or replaces a secret in silence', { timeout: 0 
   await must(`pcs cluster cib $T/file.xml; CIB_file=$T/file.xml ${create}`);
 
   await must('pcs resource create main ocf:pacemaker:Dummy passwd=MadeUp1');
+  await must('pcs resource update main fake=pg://host/db');
+  for (const script of [
+    "pcs resource update main 'fake=pg://me:******@host/db'",
+    "crm_resource -r main -p fake -v 'ro,password=******'",
+    "pcs resource update main 'passwd=*****'",
+    "pcs alert create path=/bin/true id=a; pcs alert recipient add a 'value=https://host/******'",
+  ])
+    t.match(await sh(script), { status: /[1-9]/, output: /is a mask/ }, script);
   t.match(await sh('cibsecret set main passwd MadeUp2'), { output: /cibsecret stash main passwd/ });
   t.notMatch(await must('for verb in stash unstash; do crm resource secret main $verb passwd; done'), 'clear text');
   for (const script of ['pcs resource update main passwd=MadeUp2', 'crm resource param main set passwd MadeUp3']) {

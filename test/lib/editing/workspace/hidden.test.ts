@@ -192,10 +192,35 @@ t.test('a mask without its label is refused in a copy and in an alert recipient'
 t.test('six asterisks inside a value are text in an object without secrets', async (t) => {
   const file = join(t.testdir({ 'text.crm': primitive('params banner="a ****** b"') }), 'text.crm');
   const { run, output, saved } = bench(t.testdirName);
-  const statements = ['primitive e Dummy params passwd=a******1', 'alert al /bin/true to https://host/******'];
+  const statements = ['primitive e Dummy params passwd=a******1', 'alert al /bin/true to /log/******'];
   t.ok(await run('configure', primitive('params banner=a'), ...statements, `load update ${file}`, 'commit'), output());
   t.ok(await run('cd', 'resource meta vip set note a******2'), output());
-  for (const text of ['a******1', 'host/******', 'a ****** b', 'a******2']) t.ok(saved().includes(text), text);
+  for (const text of ['a******1', 'log/******', 'a ****** b', 'a******2']) t.ok(saved().includes(text), text);
   for (const line of ['resource param d set banner ******x', 'resource param e set args a******3'])
     t.notOk(await run(line), line);
+});
+
+t.test('shown text keeps a webhook and an attached password, and an edited mask is refused', async (t) => {
+  const { run, output, saved } = bench(t.testdir());
+  const file = join(t.testdirName, 'text.crm');
+  const alert = 'alert al /bin/true to https://a.example/Token1 to https://b.example/Token2';
+  t.ok(await run('configure', primitive('params passwd=Token3 check="mysql -pToken4"'), alert, 'commit'), output());
+  const before = saved();
+  t.ok(await run('show xml', 'show flat'));
+  t.notMatch(output(), 'Token');
+  t.ok(await run('show'));
+  const shown = output();
+  t.notMatch(shown, 'Token');
+  const load = (text: string) => {
+    writeFileSync(file, text);
+    return run(`load update ${file}`, 'commit');
+  };
+  t.ok(await load(shown), output());
+  for (const { index } of shown.matchAll(/\*{6}/g)) {
+    t.notOk(await load(shown.slice(0, index) + shown.slice(index + 1)));
+    t.match(output(), 'was edited');
+  }
+  t.notOk(await load(shown.replace('a.example', 'c.example')), 'a token does not follow to another host');
+  t.notOk(await run('set d.params.passwd *****'));
+  t.equal(saved(), before);
 });

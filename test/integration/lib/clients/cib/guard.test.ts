@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../../../cib/xml/parse.js';
 import { type AttributeTable, applyUpdate } from '../../../../../daemon/attributes/attribute.js';
-import { equivalentRequests as attributes, narrowedRequest } from '../../../../../daemon/attributes/permission.js';
+import {
+  equivalentRequests as attributes,
+  maskedReply,
+  narrowedRequest,
+} from '../../../../../daemon/attributes/permission.js';
 import { equivalentRequests as controllerOn } from '../../../../../daemon/controller/clients/permission.js';
 import { equivalentRequests as fencer } from '../../../../../daemon/fencer/permission.js';
 import { type Equivalent, guarded } from '../../../../../lib/clients/cib/guard.js';
@@ -191,6 +195,21 @@ t.test('other daemons enforce the ACLs', { timeout: 60_000 }, async (t) => {
     { kind: 'update', wait: 'no', updates: [{ name: 'fail-count-web#start_0', node: 'node2', remote: false }] },
     'a fail count that appears after the check is not cleared',
   );
+  const reply = ['node1', 'node2'].map((node) => ({ name: 'repl-password', node, value: 'MadeUp1' }));
+  for (const [user, values] of [
+    ['root', 'MadeUp1 MadeUp1'],
+    ['reader', '****** ******'],
+    ['not-2', 'MadeUp1 ******'],
+  ]) {
+    const service = guarded({ request: () => reply }, ATTRIBUTES, env, 'test', undefined, maskedReply);
+    const caller = { user, privileged: user === 'root' } as Caller;
+    const shown = (await service.request({ kind: 'query', name: 'ping' }, caller)) as typeof reply;
+    t.equal(
+      shown.map(({ value }) => value).join(' '),
+      values,
+      `${user} reads a password only with the right to write it`,
+    );
+  }
   const partial = await openLive({ ...env, CIB_user: 'node1-admin' }, 'test');
   await t.rejects(currentState(partial, new Date(0)), { code: 'EACCES' }, 'a hidden root is not a corrupt CIB');
   await partial.close();
