@@ -3,22 +3,18 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { primitivesOf, withinAll } from '../../cib/cluster/model/relations.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import type { Version } from '../../cib/operations/request.js';
 import { repeated } from '../../cib/order/lists.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
-import type { Impact } from '../editing/impact.js';
-import { predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '../editing/impact.js';
+import { type Impact, predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
-import { type Demand, nameOf as demanded, toRun, workingCount } from '../services/demands.js';
-import { instancesNamed } from '../services/presence.js';
-import type { Goal } from '../waiting/waiting.js';
-import { pendingActions, resourcesInFlight } from '../waiting/waiting.js';
-import type { OperationRecord } from './records.js';
-import { recordedFailures } from './records.js';
-import { type Required, requiredAfter } from './required.js';
+import { type Demand, nameOf, toRun, toStart, workingCount } from '../services/demands.js';
+import { type Goal, partNames, pendingActions, resourcesInFlight, subjectOf } from '../waiting/waiting.js';
+import { type OperationRecord, recordedFailures } from './records.js';
+import { type Change, type Required, requiredAfter } from './required.js';
 import type { ResultLog } from './result-log.js';
 
 /** What a command has done. */
@@ -39,11 +35,7 @@ export interface Written {
   readonly declared?: readonly string[] | undefined;
 }
 
-export interface Expectation extends Required {
-  readonly before: Cluster;
-  readonly impact: Impact | undefined;
-  /** The new configuration with the earlier status. */
-  readonly after: Cluster;
+export interface Expectation extends Change, Required {
   readonly epoch: number;
   readonly goals: readonly Goal[];
   readonly absent: readonly string[];
@@ -76,11 +68,9 @@ export function loopingIn(expected: Expectation, results: readonly OperationReco
   return new Set(failures.filter((each) => again.has(operationOf(each))).map(({ resource }) => resource));
 }
 
-const nameOf = ({ resource }: Action): string => withoutInstance(resource?.id ?? '');
-
 /** The primitives that have a scheduled or running action. */
 export const busyIn = (cluster: Cluster): Set<string> =>
-  new Set([...pendingActions(cluster).map(nameOf), ...resourcesInFlight(cluster)]);
+  new Set([...pendingActions(cluster).map(subjectOf), ...resourcesInFlight(cluster)]);
 
 /** @param goals those of the command's goals that the verdict covers */
 export async function expectationOf(
@@ -94,21 +84,19 @@ export async function expectationOf(
   const whole = (cib: Element): Element => withStatus(cib, log.before.child('status'));
   const withState = (some: Edits): Edits =>
     some.hasStatus ? some : { ...some, base: whole(some.base), cib: whole(some.cib) };
-  const change = edits && withState(edits);
   const { epoch } = (await log.client.call({ operation: 'query', options: { noChildren: true } })).version;
   const before = await scheduleConfigured(log.before, now);
-  const after = change ? await scheduleConfigured(change.cib, now) : before;
+  const after = edits ? await scheduleConfigured(withState(edits).cib, now) : before;
   const impact = written.impact ?? (first && (await predictEdits(withState(first), log.client, now)));
   const planned = new Set(impact?.effects.flatMap(({ subject, blocked }) => (blocked ? [] : withoutInstance(subject))));
-  const required = await requiredAfter({ before, after, edits, impact, absent, isRestricted });
+  const change = { before, after, edits, impact, absent, isRestricted };
+  const required = await requiredAfter(change);
   // The command's own goals speak for their members.
-  const requested = (written.goals ?? []).flatMap((goal) =>
-    goal.kind === 'start' ? instancesNamed(after, goal.id) : [],
-  );
-  const covered = new Set(withinAll(requested).map(({ id }) => withoutInstance(id)));
+  const membersOf = (some: readonly Goal[]): string[] =>
+    some.flatMap((goal) => ('id' in goal ? partNames(after, goal.id) : []));
+  const covered = new Set(membersOf(written.goals?.filter(({ kind }) => kind === 'start') ?? []));
   const isOpen = ({ id, isNew }: Demand): boolean => !(isNew && covered.has(id));
   const demands = required.demands.filter(isOpen);
-  const named = goals.flatMap((goal) => ('id' in goal ? instancesNamed(after, goal.id) : []));
   const busy = busyIn(before);
   const changed = new Set(redefined(before, after));
   const relapses = recordedFailures(after).filter(
@@ -120,33 +108,30 @@ export async function expectationOf(
   const rebalanced = rebalancedStarts(before, after);
   const scope = new Set([
     ...[...planned, ...withNewActions(before, after)].filter((name) => !rebalanced.has(name)),
-    ...withinAll(named).map(({ id }) => withoutInstance(id)),
+    ...membersOf(goals),
     ...demands.flatMap(({ id, isNew, count }) => (isNew && count > 0 ? id : [])),
     ...changed,
     ...probed,
   ]);
   const relapsing = new Set(relapses.map(({ resource }) => resource));
   const worked = demands
-    .flatMap((demand) => (demand.isNew || demand.count === 0 ? [] : demanded(demand)))
+    .flatMap((demand) => (demand.isNew || demand.count === 0 ? [] : nameOf(demand)))
     .filter((id) => workingCount(before, toRun(formerIds.get(id) || id)) > 0 && !relapsing.has(id));
   const isColdStart = joining.length > 0 && !before.nodes.some(isReachable);
   return {
-    before,
-    impact,
+    ...change,
     goals,
-    absent,
     joining,
     probed,
     epoch,
     scope,
     busy,
     failing,
-    after,
     demands,
     waiting: required.waiting.filter(({ demand }) => isOpen(demand)),
     doomed: required.doomed,
     worked: new Set(worked),
-    woken: isColdStart ? configuredPrimitives(before.cib).map(({ id }) => ({ id, count: 1, isNew: true })) : [],
+    woken: isColdStart ? configuredPrimitives(before.cib).map(({ id }) => toStart(id)) : [],
     earlierRequests: log.earlierRequests,
   };
 }
@@ -154,7 +139,7 @@ export async function expectationOf(
 function withNewActions(before: Cluster, after: Cluster): string[] {
   const keyOf = ({ key, node }: Action): string => `${key.replace(/:\d+/, '')} ${node?.name}`;
   const due = new Set(pendingActions(before).map(keyOf));
-  return pendingActions(after).flatMap((action) => (due.has(keyOf(action)) ? [] : nameOf(action)));
+  return pendingActions(after).flatMap((action) => (due.has(keyOf(action)) ? [] : subjectOf(action)));
 }
 
 /** An action that was due already is the change's too, if it now runs with another definition. */
@@ -162,5 +147,5 @@ function redefined(before: Cluster, after: Cluster): string[] {
   const definitions = new Map(primitivesOf(before).map(({ id, xml }) => [id, xml]));
   return pendingActions(after)
     .filter(({ resource }) => resource && !equal(definitions.get(resource.id) ?? resource.xml, resource.xml))
-    .map(nameOf);
+    .map(subjectOf);
 }

@@ -7,11 +7,12 @@ import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Daemons } from '../command/daemons.js';
 import { overwrittenSince, revisionOf } from '../editing/journal.js';
-import { allowedBy, copiesOf, nameOf, toRun, willRun, workingCount } from '../services/demands.js';
+import { allowedBy, copiesOf, nameOf, toRun, toStart, willRun, workingCount } from '../services/demands.js';
 import type { Shortfall } from '../services/shortfalls.js';
 import {
   dependsOnAgents,
   idsOf,
+  MAX_NAMED,
   OUTAGE_GRACE_MS,
   type Outage,
   outageLines,
@@ -22,7 +23,7 @@ import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForId
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
 import { barredAmong } from './outages.js';
-import { type ActionResult, MAX_NAMED, type Outcome, shortened } from './outcome.js';
+import { type ActionResult, type Outcome, shortened } from './outcome.js';
 import { fencedSince, fences, foundByProbes } from './placement.js';
 import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
 import type { ResultLog } from './result-log.js';
@@ -197,20 +198,13 @@ export class Follower {
       .filter(({ managed, activeNodes }) => !managed && activeNodes.length === 0)
       .flatMap(({ xml: { id = '' } }) => (copiesOf(cluster, { id }).some(({ managed }) => managed) ? id : []));
     const suspects = hasFailed ? [] : [...earlierFailures.map(({ resource }) => resource), ...resumed];
-    const stillDown = unmet(
-      cluster,
-      suspects.map((id) => toRun(id)),
-    ).outages;
+    const probes = log.results.filter(({ resource }) => expected.probed.has(resource));
+    const stillDown = unmet(cluster, suspects.map(toRun)).outages;
     return {
       ...this.summary(verdict),
       ...(outages.length > 0 && { outages: idsOf(outages), undo: undefined }),
       ...(waiting.length > 0 && { waits: waitsOf(waiting, cluster) }),
-      ...(expected.probed.size > 0 && {
-        found: foundByProbes(
-          expected.before,
-          log.results.filter(({ resource }) => expected.probed.has(resource)),
-        ),
-      }),
+      ...(expected.probed.size > 0 && { found: foundByProbes(expected.before, probes) }),
       failures: await this.quoted(failures),
       problems: [
         ...overwritten,
@@ -234,14 +228,9 @@ export class Follower {
     const unpromoted = recordedFailures(cluster)
       .filter(({ action, resource }) => action === 'promote' && declared.includes(resource))
       .map(({ resource }) => resource);
-    const demands = declared.map((name) => ({ ...toRun(name, unpromoted.includes(name)), isNew: true }));
-    return [
-      ...unmet(cluster, demands).outages,
-      ...barredAmong(
-        declared.filter((name) => !unpromoted.includes(name)),
-        cluster,
-      ),
-    ];
+    const demands = declared.map((name) => ({ ...toStart(name), isPromoted: unpromoted.includes(name) }));
+    const others = declared.filter((name) => !unpromoted.includes(name));
+    return [...unmet(cluster, demands).outages, ...barredAmong(others, cluster)];
   }
 
   private unknownOutcome({ message }: CibError): Outcome {

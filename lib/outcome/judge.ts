@@ -199,7 +199,7 @@ function judgeGoal(
   const miss = missOf(cluster, goal);
   if (!miss) return undefined;
   if (miss.isDeferred) return { text: miss.text, isFailure: false, parts: [] };
-  const parts = goal.kind === 'start' ? enabledParts(cluster, goal.id).map((id) => toRun(id)) : [];
+  const parts = goal.kind === 'start' ? enabledParts(cluster, goal.id).map(toRun) : [];
   const { outages, waiting } = unmet(cluster, parts, laterChanges(expected, cluster), []);
   const isWithdrawn =
     parts.length > 0 &&

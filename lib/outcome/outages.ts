@@ -5,17 +5,17 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { causeLines } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
 import { played } from '../services/copy.js';
-import { allowedBy, toRun, willRun, workingCount } from '../services/demands.js';
+import { allowedBy, toPromote, toRun, toStart, willRun, workingCount } from '../services/demands.js';
 import { PROMOTION_SCORES, waitsIn } from '../services/lifts.js';
 import { nodesByRole, servingNodes } from '../services/presence.js';
-import { shortfallsOf } from '../services/shortfalls.js';
+import { type Shortfall, shortfallsOf } from '../services/shortfalls.js';
 import { type Outage, outageOf, unmet } from '../services/unmet.js';
 import { enabledParts, type Goal, missedGoal } from '../waiting/waiting.js';
 
 /** The running resources whose promotion the constraints forbid. An agent may have its reasons to set no score. */
 export function barredAmong(ids: readonly string[], cluster: Cluster): Outage[] {
   const unpromoted = ids
-    .map((id) => allowedBy(cluster, toRun(id, true)))
+    .map((id) => allowedBy(cluster, toPromote(id)))
     .filter((each) => !willRun(cluster, each) && workingCount(cluster, toRun(each.id)) > 0);
   if (unpromoted.length === 0) return [];
   const scored = played(cluster, [PROMOTION_SCORES]);
@@ -30,14 +30,9 @@ export function missOf(cluster: Cluster, goal: Goal): { text: string; isDeferred
   if (problem === undefined) return undefined;
   // A ban from the last node asks for the stop.
   if (goal.kind === 'ban' && servingNodes(nodesByRole(cluster, goal.id)).length === 0) return undefined;
-  const parts =
-    goal.kind === 'start' ? enabledParts(cluster, goal.id).map((id) => ({ ...toRun(id), isNew: true })) : [];
-  const { outages, waiting } = unmet(cluster, parts);
-  if (
-    outages.length === 0 &&
-    waiting.length > 0 &&
-    waiting.every(({ lifts }) => lifts.some((each) => each.defersStart))
-  ) {
+  const { outages, waiting } = unmet(cluster, goal.kind === 'start' ? enabledParts(cluster, goal.id).map(toStart) : []);
+  const isDeferring = ({ lifts }: Shortfall): boolean => lifts.some((each) => each.defersStart);
+  if (outages.length === 0 && waiting.length > 0 && waiting.every(isDeferring)) {
     const reasons = new Set(waiting.flatMap(({ lifts }) => lifts.map(({ text }) => text)));
     return { text: `${problem} yet: ${[...reasons].join('; ')}`, isDeferred: true };
   }

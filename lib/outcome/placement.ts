@@ -17,7 +17,7 @@ const isPromotion = ({ what }: Effect): boolean => what === 'Promote' || what ==
 export const demandsOfPlan = ({ effects }: Impact): Demand[] =>
   effects
     .filter(({ what, to, blocked }) => !blocked && what !== 'Stop' && to !== undefined)
-    .map((effect) => toRun(withoutInstance(effect.subject), isPromotion(effect)));
+    .map((effect) => ({ ...toRun(withoutInstance(effect.subject)), isPromoted: isPromotion(effect) }));
 
 /** Whether a plan fences a node. */
 export const fences = (impact: Impact | undefined, node: string): boolean =>

@@ -28,22 +28,16 @@ export interface OperationRecord extends ActionResult, Pick<EntryRecord, 'hasEnd
   readonly isInSoak?: boolean;
 }
 
-export function recordOf(entry: Element, historyId: string, node: string): OperationRecord {
-  const { action, interval, took, failed, hasEnded, found, time, ...record } = readEntry(entry);
+function recordOf(entry: Element, historyId: string, node: string): OperationRecord {
+  const record = readEntry(entry);
   const exit = effectiveExit(record.exit);
   const request = `${node} ${historyKey(entry)} ${entry.get('transition-key') ?? ''}`;
   return {
+    ...record,
     resource: withoutInstance(historyId),
     historyId,
     node,
     request,
-    action,
-    interval,
-    took,
-    failed,
-    hasEnded,
-    found,
-    time,
     result: printable([resultName(record.status, exit), record.reason].filter(Boolean).join(': ')),
     key: `${request} ${record.status} ${exit}`,
     transition: `${record.transition}:${record.term}`,

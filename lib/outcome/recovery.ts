@@ -118,10 +118,7 @@ async function stillDownAmong(follower: Follower, ids: ReadonlySet<string>): Pro
     awaits: () => (id) => ids.has(id),
     graceMs: () => 0,
   });
-  return unmet(
-    cluster,
-    [...ids].map((id) => toRun(id)),
-  ).outages;
+  return unmet(cluster, [...ids].map(toRun)).outages;
 }
 
 /** How a recovered cluster differs from the one before the change. */

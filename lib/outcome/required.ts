@@ -21,6 +21,7 @@ import {
   instancesFor,
   nameOf,
   scheduledCount,
+  toStart,
   willRun,
 } from '../services/demands.js';
 import { AGENTS, requestsSince, waitsIn } from '../services/lifts.js';
@@ -108,5 +109,5 @@ function newlyWanted({ before, after, edits }: Change): Demand[] {
   };
   return (edits ? configuredPrimitives(after.cib) : [])
     .filter(({ id }) => stage(after, id) > stage(before, formerIds.get(id) || id))
-    .map(({ id }) => ({ id, count: 1, isNew: true }));
+    .map(({ id }) => toStart(id));
 }

@@ -5,6 +5,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
+import { lacksQuorum } from '../../cib/cluster/quorum.js';
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
 import { invertRenames } from '../../cib/merge/recorded.js';
 import { type Overlap, overlapOf } from '../../cib/merge/revert.js';
@@ -59,8 +60,7 @@ const PASSING_ERRORS: ReadonlySet<CibError['code']> = new Set([
 ] as const);
 
 /** A DC that awaits its own fencing counts, because it stays DC if no other node can take over. */
-export const canDecide = ({ dc, quorate, options }: Cluster): boolean =>
-  dc?.online === true && (quorate || options.noQuorumPolicy === 'ignore');
+export const canDecide = (cluster: Cluster): boolean => cluster.dc?.online === true && !lacksQuorum(cluster);
 
 /** Whether the cluster can act, and knows where its resources run. */
 export const canAct = (cluster: Cluster): boolean =>

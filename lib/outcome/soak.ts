@@ -1,16 +1,18 @@
 /** The operator's probe and the soak, which follow a change's actions. */
+
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { configuredOperations } from '../../cib/cluster/operations/config.js';
 import { firstOf } from '../../cib/order/lists.js';
+import { MAX_NAMED } from '../services/unmet.js';
 import { DEFAULT_TIMEOUT_MS, waitUntil } from '../waiting/waiting.js';
 import type { Deadlines } from './deadlines.js';
 import type { Expectation } from './expectation.js';
 import type { Follower } from './follower.js';
 import { attribute } from './judge.js';
-import { MAX_NAMED, type Outcome } from './outcome.js';
+import type { Outcome } from './outcome.js';
 
 /** How long the probe may fail before it first passes. */
 export const PROBE_GRACE_MS = 30_000;

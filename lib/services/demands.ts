@@ -24,7 +24,9 @@ export interface Demand {
   readonly isHidden?: boolean;
 }
 
-export const toRun = (id: string, isPromoted = false): Demand => ({ id, count: 1, isPromoted });
+export const toRun = (id: string): Demand => ({ id, count: 1, isPromoted: false });
+export const toPromote = (id: string): Demand => ({ id, count: 1, isPromoted: true });
+export const toStart = (id: string): Demand => ({ id, count: 1, isNew: true });
 
 /** The name of its operations' results. */
 export const nameOf = ({ id }: Demand): string => withoutInstance(id);
@@ -76,7 +78,7 @@ export function allowedBy(cluster: Cluster, demand: Demand): Demand {
 export const demandsMetBy = (cluster: Cluster): Demand[] =>
   [...new Set(primitivesOf(cluster).flatMap(idsOf))]
     .filter((id) => lastingExcess(copiesOf(cluster, { id })).length === 0)
-    .flatMap((id) => [toRun(id), toRun(id, true)])
+    .flatMap((id) => [toRun(id), toPromote(id)])
     .map((demand) => ({ ...demand, count: instancesFor(cluster, demand).filter(isInService).length }))
     .filter(({ count }) => count > 0);
 

@@ -1,13 +1,14 @@
 /** The mandatory dependencies that keep a service from running, from being promoted, or from running on some node. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { isClone, withinAll } from '../../cib/cluster/model/relations.js';
+import { isClone } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { decisiveParts, type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
-import { groupBy } from '../../cib/order/lists.js';
 import { memoized } from '../../cib/order/memo.js';
 import { type Dependency, dependencyGraph } from '../scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../scheduler/dependencies/relations.js';
 import { bansOn } from './holds.js';
+import { instancesNamed } from './presence.js';
 
 /** A dependency that is absent from nodes on which a clone could otherwise run. */
 export interface Gap {
@@ -61,8 +62,7 @@ function isKeptOff(index: Index, need: Dependency, node: string, seen: Set<strin
 
 const indexOf = memoized((cluster: Cluster) => {
   const relationsOf = relationsIn(dependencyGraph(cluster));
-  const copies = groupBy(withinAll(cluster.resources), ({ xml }) => xml.id);
-  const copiesOf = (id: string): Resource[] => copies.get(id) ?? [];
+  const copiesOf = (id: string): Resource[] => instancesNamed(cluster, id);
   const requiredBy = (id: string): Dependency[] => relationsOf(id).needs.filter(isRequired);
   return {
     copiesOf,

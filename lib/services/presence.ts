@@ -20,10 +20,6 @@ export interface Expected {
   readonly node?: string | undefined;
 }
 
-export interface ResourceExpectation extends Expected {
-  readonly id: string;
-}
-
 const copiesById = memoized(({ resources }: Cluster) => groupBy(withinAll(resources), ({ xml }) => xml.id));
 
 /** The resource with a configured id, or its instances if it is in a clone or bundle. */
@@ -49,12 +45,6 @@ export function meets(presence: Presence, { kind, role, node }: Expected): boole
   return kind === 'started' ? isStarted : !isStarted && !doubtfulAs(presence, role).some(isThere);
 }
 
-/** A group is started once its last member is, and stopped once all are. */
-export function isMet(cluster: Cluster, expectation: ResourceExpectation): boolean {
-  const copies = instancesNamed(cluster, expectation.id);
-  return meets(presenceOf(expectation.kind === 'started' ? copies.flatMap(decisiveParts) : copies), expectation);
-}
-
 /** The instances that run, or will once their pending action has ended. */
 export const instancesInService = (cluster: Cluster, id: string): Instance[] =>
   instancesNamed(cluster, id).flatMap(decisiveParts).flatMap(instancesWithin).filter(isInService);
@@ -70,12 +60,6 @@ export const activeNodes = (cluster: Cluster, id: string): string[] => [
 /** After a failure, such as a failed stop with `on-fail=block`. */
 export const isBlocked = (cluster: Cluster, id: string): boolean =>
   activeInstances(cluster, id).some(({ state, primitive }) => state === 'failed' && primitive.blocked);
-
-export const started = (id: string, asPrimary = false): ResourceExpectation => ({
-  id,
-  kind: 'started',
-  ...(asPrimary && { role: 'promoted' }),
-});
 
 /** The nodes on which a resource is in service, sorted by name. */
 export interface NodesByRole {

@@ -5,6 +5,7 @@
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outermost } from '../../cib/cluster/model/relations.js';
+import { lacksQuorum } from '../../cib/cluster/quorum.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { stampText } from '../../cib/time/text.js';
 import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
@@ -112,8 +113,8 @@ function excusesOf(
 }
 
 /** Without quorum nothing starts again, and a node that is fenced now does not return by any lift. */
-const isReversible = ({ quorate, options, nodes }: Cluster): boolean =>
-  (quorate || options.noQuorumPolicy === 'ignore') && !nodes.some(({ online, unclean }) => online && unclean);
+const isReversible = (cluster: Cluster): boolean =>
+  !lacksQuorum(cluster) && !cluster.nodes.some(({ online, unclean }) => online && unclean);
 
 function reduced(play: Play, all: Lift[], demands: readonly Demand[]): Lift[] {
   let needed = all;

@@ -12,7 +12,8 @@ import { type Shortfall, shortfallsOf } from './shortfalls.js';
 /** How long an idle cluster may take to start or promote a resource: agents set scores in their monitors. */
 export const OUTAGE_GRACE_MS = 60_000;
 
-const MAX_NAMED = 8;
+/** The most names, or lines of one kind, in a report. */
+export const MAX_NAMED = 8;
 
 export interface Outage {
   readonly demand: Demand;

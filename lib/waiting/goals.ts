@@ -3,19 +3,19 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { bundleOf, primitivesIn, primitivesOf } from '../../cib/cluster/model/relations.js';
 import { Role } from '../../cib/cluster/model/role.js';
+import { type Instance, instancesWithin } from '../../cib/cluster/placement/instances.js';
+import { promotedOf } from '../../cib/cluster/placement/services.js';
 import { targetRole } from '../../cib/cluster/target-role.js';
 import {
+  activeInstances,
   activeNodes,
+  instancesInService,
   instancesNamed,
-  isMet,
   isRunning,
   isSamePlacement,
-  meets,
   type NodesByRole,
   nodesByRole,
-  presenceOf,
   servingNodes,
-  started,
 } from '../services/presence.js';
 
 export interface MoveGoal {
@@ -34,7 +34,7 @@ export type Goal =
 export function missedGoal(cluster: Cluster, goal: Goal): string | undefined {
   switch (goal.kind) {
     case 'start': {
-      const stopped = enabledParts(cluster, goal.id).filter((id) => !isMet(cluster, started(id)));
+      const stopped = enabledParts(cluster, goal.id).filter((id) => working(cluster, id).length === 0);
       return stopped.length > 0 ? `${stopped.join(', ')} did not start` : undefined;
     }
     case 'stop': {
@@ -42,17 +42,18 @@ export function missedGoal(cluster: Cluster, goal: Goal): string | undefined {
       return nodes.length > 0 ? `${goal.id} did not stop on ${nodes.join(', ')}` : undefined;
     }
     case 'promote':
-      return isMet(cluster, started(goal.id, true)) ? undefined : `${goal.id} was not promoted`;
+      return promotedOf(working(cluster, goal.id)).length > 0 ? undefined : `${goal.id} was not promoted`;
     case 'demote':
-      return isMet(cluster, { id: goal.id, kind: 'stopped', role: 'promoted' })
-        ? undefined
-        : `${goal.id} was not demoted`;
+      return promotedOf(activeInstances(cluster, goal.id)).length > 0 ? `${goal.id} was not demoted` : undefined;
     case 'standby':
       return missedStandby(cluster, goal.node);
     default:
       return missedMove(goal, nodesByRole(cluster, goal.id));
   }
 }
+
+const working = (cluster: Cluster, id: string): Instance[] =>
+  instancesInService(cluster, id).filter(({ state }) => state === 'active');
 
 /** The ids of the primitives in a resource, up to a member that is disabled on its own. */
 export function enabledParts(cluster: Cluster, id: string): string[] {
@@ -68,7 +69,7 @@ export function enabledParts(cluster: Cluster, id: string): string[] {
 function missedStandby(cluster: Cluster, node: string): string | undefined {
   const left = primitivesOf(cluster)
     .filter(({ managed, blocked, failed }) => managed || (blocked && failed))
-    .filter((primitive) => !meets(presenceOf([primitive]), { kind: 'stopped', node }));
+    .filter((primitive) => instancesWithin(primitive).some((each) => each.node === node));
   return left.length > 0 ? `${left.map(({ xml }) => xml.id).join(', ')} did not stop on ${node}` : undefined;
 }
 

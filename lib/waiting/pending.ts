@@ -1,25 +1,20 @@
 /** Pending and in-flight actions. */
 
 import { withoutInstance } from '../../cib/cluster/find.js';
-import { Exit, intervalOf } from '../../cib/cluster/history/operation.js';
-import { exitOf, readEntry } from '../../cib/cluster/history/record.js';
-import { isEndedMonitor } from '../../cib/cluster/history/running.js';
+import { readEntry } from '../../cib/cluster/history/record.js';
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { within, withinAll } from '../../cib/cluster/model/relations.js';
-import type { Resource } from '../../cib/cluster/model/resource.js';
-import { findNode } from '../../cib/cluster/nodes.js';
 import { mayFindActive } from '../../cib/cluster/placement/probes.js';
-import { MAX_AWAITED_START_DELAY_MS, publishedActions } from '../../cib/cluster/waits/operations.js';
+import { MAX_AWAITED_START_DELAY_MS, operationWaits, publishedActions } from '../../cib/cluster/waits/operations.js';
 import { waitLines, waitSummary } from '../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../cib/cluster/waits/waits.js';
 import type { Element } from '../../cib/xml/element.js';
 import { waitingText } from '../os/progress.js';
-import { instancesNamed } from '../services/presence.js';
+import { partsOf } from './state.js';
 
 /** Whether a scheduled cluster has nothing more to do, and nothing is under way. */
 export const isSettled = (cluster: Cluster): boolean =>
-  pendingActions(cluster).length === 0 && !hasActionInFlight(cluster);
+  pendingActions(cluster).length === 0 && resourcesInFlight(cluster).length === 0;
 
 /** The actions that are due, also those that wait for an operation in flight. */
 export const pendingActions = ({ actions, graph }: Cluster): Action[] =>
@@ -33,37 +28,16 @@ export const pendingActions = ({ actions, graph }: Cluster): Action[] =>
 const isPostponed = ({ meta }: Action): boolean =>
   Number(meta.get('interval')) > 0 && Number(meta.get('start-delay')) > MAX_AWAITED_START_DELAY_MS;
 
+export const subjectOf = ({ resource }: Action): string => withoutInstance(resource?.id ?? '');
+
 const actionText = ({ id, key, node }: Action): string => `\tAction ${id}: ${key}${node ? `\ton ${node.name}` : ''}`;
 
-export const hasActionInFlight = (cluster: Cluster): boolean => resourcesInFlight(cluster).length > 0;
-
 /** The primitives that have a running action. */
-export const resourcesInFlight = (cluster: Cluster): string[] => [
-  ...operationsInFlight(cluster).map(resourceOf),
-  ...publishedActions(cluster).map(({ resource }) => withoutInstance(resource)),
-];
-
-export function operationsInFlight(cluster: Cluster): Element[] {
-  // History names the instances of anonymous clones without their numbers.
-  const postponed = new Set(cluster.actions.filter(isPostponed).flatMap(({ key }) => [key, key.replace(/:\d+/, '')]));
-  return pendingEntries(cluster).filter((entry) => {
-    if (entry.get('operation') !== 'monitor' || intervalOf(entry) === 0) return true;
-    const key = entry.get('operation_key');
-    return key === undefined || !(isEndedMonitor(entry) || postponed.has(key));
-  });
-}
+export const resourcesInFlight = (cluster: Cluster): string[] =>
+  operationWaits(cluster).flatMap(({ resource }) => resource ?? []);
 
 const operationsIn = (cib: Element): Element[] =>
   [...(cib.child('status')?.walk() ?? [])].filter(({ name }) => name === 'lrm_rsc_op');
-
-/** No result will come from a node that is offline. */
-const pendingEntries = (cluster: Cluster): Element[] =>
-  operationsIn(cluster.cib).filter(
-    (entry) => exitOf(entry) === Exit.unknown && findNode(cluster, nodeOf(entry))?.online !== false,
-  );
-
-const nodeOf = (element: Element | null): string | undefined =>
-  element ? (element.get('uname') ?? nodeOf(element.parent)) : undefined;
 
 /** By then the DC has seen a change, and has published the actions that it began before. */
 const PUBLICATION_MS = 8000;
@@ -89,14 +63,14 @@ export function sentActionsWatch(): (cluster: Cluster) => boolean {
   };
 }
 
-const resourceOf = (entry: Element): string => withoutInstance(entry.parent?.id ?? '');
-
-const partNames = (resource: Resource): string[] => [...within(resource)].map(({ id }) => withoutInstance(id));
+/** The names under which the history lists a resource and its members. */
+export const partNames = (cluster: Cluster, id: string): string[] =>
+  partsOf(cluster, [id]).map((part) => withoutInstance(part.id));
 
 /** The recorded operations of a resource and its members. */
 export function historyOf(cluster: Cluster, id: string): Element[] {
-  const names = new Set(instancesNamed(cluster, id).flatMap(partNames));
-  return operationsIn(cluster.cib).filter((entry) => names.has(resourceOf(entry)));
+  const names = new Set(partNames(cluster, id));
+  return operationsIn(cluster.cib).filter(({ parent }) => names.has(withoutInstance(parent?.id ?? '')));
 }
 
 /**
@@ -108,16 +82,9 @@ export function busyAmong(cluster: Cluster, ids: readonly string[]): string[] {
   const scheduled = pendingActions(cluster).filter(
     (action) => (cluster.safeguards && mayFindActive(action)) || !['monitor', 'delete'].includes(action.task),
   );
-  const running = pendingEntries(cluster).filter((entry) => entry.get('operation') !== 'monitor');
-  const published = publishedActions(cluster).filter(({ task }) => !['probe', 'monitor', 'delete'].includes(task));
-  const names = new Set([
-    ...scheduled.map(({ resource }) => withoutInstance(resource?.id ?? '')),
-    ...running.map(resourceOf),
-    ...published.map(({ resource }) => withoutInstance(resource)),
-  ]);
-  const all = withinAll(cluster.resources);
-  const busy = new Set(all.filter((each) => partNames(each).some((name) => names.has(name))).map(({ xml }) => xml.id));
-  return ids.filter((id) => busy.has(id));
+  const running = operationWaits(cluster).filter(({ task = '' }) => !['probe', 'monitor', 'delete'].includes(task));
+  const names = new Set([...scheduled.map(subjectOf), ...running.map(({ resource }) => resource)]);
+  return ids.filter((id) => partNames(cluster, id).some((name) => names.has(name)));
 }
 
 /** Lists the pending actions in reverse order, as Pacemaker does. */

@@ -13,21 +13,19 @@ export type Match = 'history' | 'anonymous' | 'basename';
 
 /** The first resource, in configuration order, that matches a name. */
 export const lookup = (cluster: Cluster, id: string, match: Match): Resource | undefined =>
-  namesakes(cluster, id).find((resource) => isNamed(resource, id, match));
+  indexOf(cluster)
+    .get(withoutInstance(id))
+    ?.find((resource) => isNamed(resource, id, match));
 
 /** A selection can name every resource, so each cluster is indexed once. */
 const indexOf = memoized(({ resources }: Cluster): ReadonlyMap<string, readonly Resource[]> => {
   const index = new Map<string, Resource[]>();
   for (const resource of withinAll(resources)) {
-    const { id, historyId = id, xml } = resource;
-    for (const key of new Set([id, historyId, xml.id ?? id].map(withoutInstance))) addTo(index, key, resource);
+    const { id, historyId = id } = resource;
+    for (const key of new Set([id, historyId].map(withoutInstance))) addTo(index, key, resource);
   }
   return index;
 });
-
-/** The resources that have a name in any of its forms, in configuration order. */
-export const namesakes = (cluster: Cluster, name: string): readonly Resource[] =>
-  indexOf(cluster).get(withoutInstance(name)) ?? [];
 
 function isNamed(resource: Resource, id: string, match: Match): boolean {
   if (resource.id === id || resource.historyId === id) return true;

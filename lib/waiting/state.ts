@@ -20,14 +20,11 @@ export async function stateIn(cib: Element, client: CibClient, now: Date): Promi
 }
 
 /** The resources with these configured ids, and everything in them. */
-export function partsOf(cluster: Cluster, ids: readonly string[]): Resource[] {
-  const wanted = new Set<string | undefined>(ids);
-  const named = withinAll(cluster.resources).filter(({ xml }) => wanted.has(xml.id));
-  return [...new Set(withinAll(named))];
-}
+export const partsOf = (cluster: Cluster, ids: readonly string[]): Resource[] => [
+  ...new Set(withinAll(ids.flatMap((id) => instancesNamed(cluster, id)))),
+];
 
 /** The id of a resource, or of an active part of it, that the cluster would not stop or start. */
 export const unmanagedPart = (cluster: Cluster, id: string): string | undefined =>
-  withinAll(instancesNamed(cluster, id)).find(
-    ({ managed, xml, activeNodes }) => !managed && (xml.id === id || activeNodes.length > 0),
-  )?.xml.id;
+  partsOf(cluster, [id]).find(({ managed, xml, activeNodes }) => !managed && (xml.id === id || activeNodes.length > 0))
+    ?.xml.id;

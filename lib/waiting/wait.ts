@@ -12,7 +12,7 @@ import { queryCib } from '../clients/cib/find.js';
 import type { ControllerClient } from '../clients/controller/controller.js';
 import { requestWithTimeout } from '../command/daemon-request.js';
 import { schedule } from '../scheduler/schedule.js';
-import { hasActionInFlight, isSettled, pendingLines, progressText } from './pending.js';
+import { isSettled, pendingLines, progressText, resourcesInFlight } from './pending.js';
 
 export const DEFAULT_TIMEOUT_MS = 3_600_000;
 const PROGRESS_INTERVAL_MS = 1000;
@@ -155,7 +155,7 @@ export async function waitForIdle(client: CibClient, waiter: Waiter, options: Id
     if (options.needsDc && leaderless.since(activity === 'absent' ? version : undefined) >= ELECTION_TIMEOUT_MS) {
       throw new NoDc();
     }
-    return activity === 'idle' && !hasActionInFlight(cluster) && andUntil(cluster);
+    return activity === 'idle' && resourcesInFlight(cluster).length === 0 && andUntil(cluster);
   });
 }
 

@@ -53,7 +53,7 @@ export function explain(
   // Spare instances of a running clone have no node, which is not a problem.
   const obstacles = obstaclesOf(subject).filter(({ kind }) => !runs || kind !== 'no-node');
   if (node !== undefined) obstacles.push(...replicaObstacles(subject, node, all));
-  const findings = { subject, node, runs, accounts: requestedFirst(all, node), obstacles };
+  const findings = { subject, node, runs, accounts: requestedFirst(all, node) };
   const isHealthy = runs && node === undefined && !obstacles.some(({ kind }) => kind === 'held');
   const isWanted = options.remedy !== false && !isHealthy && !areTransient(obstacles);
   const remedy = isWanted

@@ -8,6 +8,7 @@ import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { outermost, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { lacksQuorum } from '../../../cib/cluster/quorum.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { tryInterval } from '../../../cib/time/interval.js';
@@ -68,8 +69,6 @@ export function shutdownDeadline({ options }: Cluster, { attributes }: Node): nu
   const escalationMs = tryInterval(options.text.get('shutdown-escalation') ?? '20min') ?? 0;
   return int(attributes.get('shutdown'), 0) + Math.floor(escalationMs / 2000);
 }
-
-const lacksQuorum = ({ quorate, options }: Cluster): boolean => !quorate && options.noQuorumPolicy !== 'ignore';
 
 export function withInputs(synapses: readonly Synapse[], actions: readonly Action[]): Set<Action> {
   const found = new Set(actions);

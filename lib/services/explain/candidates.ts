@@ -13,8 +13,9 @@ import {
   withinAll,
 } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
 import { missingTickets } from '../../../cib/cluster/placement/services.js';
-import { isDisabled } from '../../../cib/cluster/target-role.js';
+import { isDisabled, targetRole } from '../../../cib/cluster/target-role.js';
 import { isSecretBan } from '../../../cib/document/outdated-secrets.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
@@ -38,7 +39,7 @@ import {
   startNodes,
   together,
 } from './edit.js';
-import type { NodeAccount, Obstacle } from './explanation.js';
+import type { NodeAccount, Part } from './explanation.js';
 import { stopBlockersOf } from './obstacles.js';
 import { attributeEdits } from './rule.js';
 import { scoresOf } from './scores.js';
@@ -54,7 +55,6 @@ export interface Findings {
   readonly node: string | undefined;
   readonly runs: boolean;
   readonly accounts: readonly NodeAccount[];
-  readonly obstacles: readonly Obstacle[];
 }
 
 /** Changes that undo a temporary state: a stop, failures, a move, standby or maintenance. The nearest come first. */
@@ -99,8 +99,7 @@ export function* configurationEdits(cluster: Cluster, findings: Findings): Itera
   yield* orderingRemovals(cluster.cib, findings.subject);
   yield* ticketEdits(findings.subject);
   yield* stickinessEdits(findings);
-  yield* optionEdits(cluster, findings);
-  yield* cloneMaxEdits(findings);
+  yield* limitEdits(cluster, findings);
   if (findings.node === undefined) return;
   const move = moveOf(topResource(findings.subject.resource), findings.node);
   if (!move) return;
@@ -112,16 +111,22 @@ export function* configurationEdits(cluster: Cluster, findings: Findings): Itera
 
 /** `crm resource move` moves the primary of a promotable clone, and refuses other resources with several instances. */
 function moveOf(resource: Resource, node: string): Edit | undefined {
-  const { xml, id, promotable } = resource;
-  return promotable || whereActive(resource).all < 2 ? moveTo(xml.id ?? id, node, promotable) : undefined;
+  const { promotable } = resource;
+  return promotable || whereActive(resource).all < 2 ? moveTo(idOf(resource), node, promotable) : undefined;
 }
+
+const idOf = ({ xml, id }: Resource): string => xml.id ?? id;
+
+const startEdit = (resource: Resource): Edit => setMeta(idOf(resource), 'target-role', 'Started', 'start');
+
+const has = ({ contributions }: NodeAccount, ...sources: Part['source'][]): boolean =>
+  contributions.some(({ source }) => sources.includes(source));
 
 /** Edits that make the resources managed again. */
 function* manageEdits(resources: Iterable<Resource>): IterableIterator<Edit> {
   for (const each of resources) {
-    const id = each.xml.id ?? each.id;
-    if (each.maintenance) yield setMeta(id, 'maintenance', 'false', 'end-maintenance');
-    else if (!each.managed) yield setMeta(id, 'is-managed', 'true', 'manage');
+    if (each.maintenance) yield setMeta(idOf(each), 'maintenance', 'false', 'end-maintenance');
+    else if (!each.managed) yield setMeta(idOf(each), 'is-managed', 'true', 'manage');
   }
 }
 
@@ -129,28 +134,18 @@ function* ownStateEdits({ subject, node, accounts }: Findings): IterableIterator
   const { resource, primitives } = subject;
   const involved = new Set([...withAncestors(resource), ...primitives.flatMap((each) => [...withAncestors(each)])]);
   // Outermost first: members inherit the role, and starting one would leave the others stopped.
-  for (const each of new Set([...[...withAncestors(resource)].reverse(), ...involved])) {
-    const id = each.xml.id ?? each.id;
-    const role = each.meta.get('target-role')?.toLowerCase();
-    if (role === 'stopped') yield setMeta(id, 'target-role', 'Started', 'start');
-  }
+  for (const each of new Set([...[...withAncestors(resource)].reverse(), ...involved]))
+    if (targetRole(each) === Role.stopped) yield startEdit(each);
   yield* manageEdits(involved);
-  const failed = new Set(primitives.filter(({ blocked, failed }) => blocked || failed).map(({ xml }) => xml.id ?? ''));
-  const banned = accounts.filter(({ contributions }) => contributions.some(({ source }) => source === 'failure'));
+  const banned = accounts.filter((account) => has(account, 'failure'));
   // A resource that failed on several nodes gets one clean-up for all.
-  if (node === undefined && banned.length > 1) {
+  if (node === undefined && banned.length > 1)
     for (const { resource: id } of banned) yield clearFailures(withoutInstance(id), undefined);
-  }
-  for (const { contributions, resource: id, node: name } of accounts) {
-    const base = withoutInstance(id);
-    if (!contributions.some(({ source }) => source === 'failure' || source === 'dependent')) continue;
-    yield clearFailures(base, node ?? name);
-    for (const other of contributions) {
-      if (other.other !== undefined) yield clearFailures(withoutInstance(other.other), node ?? name);
-    }
-  }
-  for (const each of primitives) if (each.xml.id !== undefined) failed.add(each.xml.id);
-  for (const id of failed) yield clearFailures(id, undefined);
+  for (const account of accounts.filter((each) => has(each, 'failure', 'dependent')))
+    for (const id of [account.resource, ...account.contributions.flatMap(({ other }) => other ?? [])])
+      yield clearFailures(withoutInstance(id), node ?? account.node);
+  const failed = primitives.filter(({ blocked, failed }) => blocked || failed);
+  for (const each of [...failed, ...primitives]) yield clearFailures(idOf(each), undefined);
 }
 
 /** Clears the moves and bans of the subject, and of the resources that its placement depends on. */
@@ -255,30 +250,19 @@ function* ticketEdits({ primitives }: Subject): IterableIterator<Edit> {
     for (const { ticket } of [...withAncestors(primitive)].flatMap(missingTickets)) yield enableTicket(ticket);
 }
 
-function* stickinessEdits({ subject, accounts }: Findings): IterableIterator<Edit> {
-  const sticks = accounts.some(({ contributions }) => contributions.some(({ source }) => source === 'stickiness'));
-  const id = subject.resource.xml.id ?? subject.id;
-  if (sticks || subject.primitives.some(({ stickiness }) => stickiness > 0)) {
-    yield setMeta(id, 'resource-stickiness', '0');
-  }
+function* stickinessEdits({ subject: { resource, primitives } }: Findings): IterableIterator<Edit> {
+  if (primitives.some(({ stickiness }) => stickiness !== 0)) yield setMeta(idOf(resource), 'resource-stickiness', '0');
 }
 
 /** The resources that it is colocated with or ordered after, the direct dependencies first. */
 function dependenciesOf(cluster: Cluster, subject: Subject): Set<Resource> {
-  const related = new Set<Resource>();
-  for (const primitive of subject.primitives) {
-    for (const each of withAncestors(primitive)) {
-      for (const { primary } of each.thisWithColocations) related.add(primary);
-      for (const { firstResource, thenResource } of cluster.orderings) {
-        if (thenResource === each && firstResource) related.add(firstResource);
-      }
-    }
-  }
-  for (const { other } of chainOf(subject)) {
-    const dependency = subjectNamed(cluster, other);
-    if (dependency) related.add(dependency.resource);
-  }
-  return related;
+  const direct = subject.primitives
+    .flatMap((primitive) => [...withAncestors(primitive)])
+    .flatMap((each) => [
+      ...each.thisWithColocations.map(({ primary }) => primary),
+      ...cluster.orderings.flatMap(({ firstResource, thenResource }) => (thenResource === each && firstResource) || []),
+    ]);
+  return new Set([...direct, ...chainOf(subject).flatMap(({ other }) => subjectNamed(cluster, other)?.resource ?? [])]);
 }
 
 /** Edits that enable or clean up dependencies. */
@@ -286,10 +270,7 @@ function* dependencyEdits(cluster: Cluster, subject: Subject): IterableIterator<
   const dependencies = [...dependenciesOf(cluster, subject)];
   const disabled = withinAll(dependencies).filter(isDisabled);
   // The target-role may be inherited, or set on a single member.
-  for (const each of [...disabled.map((part) => outermost(part)), ...disabled]) {
-    const id = each.xml.id ?? each.id;
-    yield setMeta(id, 'target-role', 'Started', 'start');
-  }
+  yield* [...disabled.map(outermost), ...disabled].map(startEdit);
   const failed = new Set(cluster.failedOperations.map((each) => withoutInstance(each.get('rsc-id') ?? '')));
   for (const part of primitivesIn(dependencies)) {
     const id = withoutInstance(part.id);
@@ -314,17 +295,9 @@ function* dependencyUnbans(cluster: Cluster, findings: Findings): IterableIterat
   }
 }
 
-function* optionEdits(cluster: Cluster, { accounts }: Findings): IterableIterator<Edit> {
+function* limitEdits(cluster: Cluster, { subject, accounts }: Findings): IterableIterator<Edit> {
   if (!cluster.options.symmetric) yield setOption('symmetric-cluster', 'true');
-  if (accounts.some(({ contributions }) => contributions.some(({ source }) => source === 'utilization'))) {
-    yield setOption('placement-strategy', 'default');
-  }
-}
-
-function* cloneMaxEdits({ subject }: Findings): IterableIterator<Edit> {
+  if (accounts.some((account) => has(account, 'utilization'))) yield setOption('placement-strategy', 'default');
   const clone = cloneOf(subject.resource);
-  if (!clone) return;
-  const id = clone.xml.id ?? clone.id;
-  const more = String(clone.cloneMax + 1);
-  yield setMeta(id, 'clone-max', more);
+  if (clone) yield setMeta(idOf(clone), 'clone-max', String(clone.cloneMax + 1));
 }

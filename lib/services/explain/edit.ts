@@ -3,11 +3,11 @@ import { isFailureEntry, isMaskedProbe } from '../../../cib/cluster/history/oper
 import { readEntry } from '../../../cib/cluster/history/record.js';
 import type { Colocation, Ticket } from '../../../cib/cluster/model/constraint.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { RESOURCES } from '../../../cib/document/elements.js';
 import { isRelocation, moveIds } from '../../../cib/references/relocation.js';
-import { assign, constraintView, sectionEntries, settingsOf } from '../../../cib/view/view.js';
+import { assign, constraintView, resourcesIn, sectionEntries, sectionIn, settingsOf } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
 import { sanitizeId } from '../../../cib/xml/name.js';
+import { SimulatedCluster } from '../../simulation/simulated-cluster.js';
 import type { Correction } from './correction.js';
 
 /** A candidate change to a CIB. */
@@ -22,14 +22,15 @@ export interface Edit {
   apply(cib: Element): boolean;
 }
 
-const configuration = (cib: Element): Element | undefined => cib.child('configuration');
-
-function setPair(owner: Element, kind: string, name: string, value: string): void {
+/** @returns whether there is an owner */
+function setPair(owner: Element | undefined, kind: string, name: string, value: string): boolean {
+  if (!owner) return false;
   assign(owner, kind, name, value, {
     position: owner.children.length,
     set: () => new Element(kind, { id: `${owner.id ?? 'cib'}-${kind}-suggested` }),
     pair: (set, name) => new Element('nvpair', { id: sanitizeId(`${set.id}-${name}`), name, value }),
   });
+  return true;
 }
 
 /** @param kind the dedicated command for this setting, if there is one */
@@ -41,12 +42,7 @@ export const setMeta = (
 ): Edit => ({
   text: `set ${name} of ${resource} to ${value}`,
   corrections: [kind ? { kind, resource } : { kind: 'meta', resource, name, value }],
-  apply(cib) {
-    const all = [...(configuration(cib)?.child('resources')?.walk() ?? [])];
-    const element = all.find((each) => each.id === resource && RESOURCES.has(each.name));
-    if (element) setPair(element, 'meta_attributes', name, value);
-    return element !== undefined;
-  },
+  apply: (cib) => setPair(resourcesIn(cib).find(({ id }) => id === resource)?.element, 'meta_attributes', name, value),
 });
 
 /** The constraint with this ID, or the one that contains a rule or set with it. */
@@ -58,11 +54,7 @@ const PROTECTS_DATA = ", but only if the replica is up to date: DRBD's fence han
 export const removeConstraint = ({ id = '', name }: Element): Edit => ({
   text: `remove the ${name.slice('rsc_'.length)} constraint ${id}${id.startsWith('drbd-fence-') ? PROTECTS_DATA : ''}`,
   corrections: [{ kind: 'delete-constraint', id }],
-  apply(cib) {
-    const constraint = constraintOf(cib, id);
-    constraint?.remove();
-    return constraint !== undefined;
-  },
+  apply: (cib) => removeAll(sectionEntries(cib, 'constraints').filter((each) => each.id === id)),
 });
 
 /** No single command does this, and a constraint with sets has no two resources to swap. */
@@ -129,9 +121,7 @@ export const clearNodeAttribute = (node: string, name: string, text: string, cor
 
 /** An attribute that no node has in the configuration is maintained by an agent. */
 const isTransientAttribute = (cib: Element, name: string): boolean =>
-  !configuration(cib)
-    ?.child('nodes')
-    ?.some((each) => each.get('name') === name);
+  !sectionIn(cib, 'nodes')?.some((each) => each.get('name') === name);
 
 export function clearHealthAttribute(original: Element, node: string, name: string): Edit {
   const attribute = `the health attribute ${name} of ${node}`;
@@ -149,14 +139,12 @@ export function setNodeAttribute(original: Element, node: string, name: string, 
     // Overwriting an agent's value would defeat the rule's purpose.
     corrections: isTransient ? [] : [{ kind: 'set-attribute', node, name, value }],
     apply(cib) {
-      const section = isTransient ? cib.child('status') : configuration(cib)?.child('nodes');
+      const section = isTransient ? cib.child('status') : sectionIn(cib, 'nodes');
       const entry = section?.elements().find((each) => each.get('uname') === node);
-      if (!entry) return false;
       const owner = isTransient
-        ? (entry.child('transient_attributes') ?? entry.append(new Element('transient_attributes')))
+        ? (entry?.child('transient_attributes') ?? entry?.append(new Element('transient_attributes')))
         : entry;
-      setPair(owner, 'instance_attributes', name, value);
-      return true;
+      return setPair(owner, 'instance_attributes', name, value);
     },
   };
 }
@@ -164,12 +152,7 @@ export function setNodeAttribute(original: Element, node: string, name: string, 
 export const setOption = (name: string, value: string): Edit => ({
   text: `set the cluster option ${name} to ${value}`,
   corrections: [{ kind: 'option', name, value }],
-  apply(cib) {
-    const section = configuration(cib)?.child('crm_config');
-    if (!section) return false;
-    setPair(section, 'cluster_property_set', name, value);
-    return true;
-  },
+  apply: (cib) => setPair(sectionIn(cib, 'crm_config'), 'cluster_property_set', name, value),
 });
 
 /** Granting a ticket does not end its standby, and pcs has no command that does. */
@@ -179,10 +162,9 @@ export const enableTicket = ({ id: ticket, granted, standby }: Ticket): Edit => 
     : `grant the ticket ${ticket}`,
   corrections: granted ? [] : [{ kind: 'grant', ticket }],
   apply(cib) {
-    const status = cib.child('status') ?? cib.append(new Element('status'));
-    const tickets = status.child('tickets') ?? status.append(new Element('tickets'));
-    const state = tickets.child('ticket_state', ticket) ?? tickets.append(new Element('ticket_state', { id: ticket }));
-    state.set('granted', 'true').set('standby', 'false');
+    const simulated = new SimulatedCluster(cib, 0);
+    simulated.setTicket(ticket, 'granted', true);
+    simulated.setTicket(ticket, 'standby', false);
     return true;
   },
 });
@@ -192,20 +174,10 @@ export const moveTo = (resource: string, node: string, isPromoted: boolean): Edi
   text: `move ${isPromoted ? 'the promoted role of ' : ''}${resource} to ${node}`,
   corrections: [{ kind: isPromoted ? 'move-promoted' : 'move', resource, node }],
   apply(cib) {
-    const whole = configuration(cib);
-    const constraints = whole?.child('constraints') ?? whole?.append(new Element('constraints'));
     const id = moveIds(resource).constraint;
     constraintOf(cib, id)?.remove();
-    constraints?.append(
-      new Element('rsc_location', {
-        id,
-        rsc: resource,
-        node,
-        score: 'INFINITY',
-        ...(isPromoted && { role: 'Promoted' }),
-      }),
-    );
-    return constraints !== undefined;
+    const move = { id, rsc: resource, node, score: 'INFINITY', ...(isPromoted && { role: 'Promoted' }) };
+    return sectionIn(cib, 'constraints')?.append(new Element('rsc_location', move)) !== undefined;
   },
 });
 

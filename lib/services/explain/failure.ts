@@ -1,5 +1,5 @@
 import { failures } from '../../../cib/cluster/failcounts.js';
-import { withoutInstance } from '../../../cib/cluster/find.js';
+import { recordedId, withoutInstance } from '../../../cib/cluster/find.js';
 import { Execution, isFailureEntry } from '../../../cib/cluster/history/operation.js';
 import { readEntry } from '../../../cib/cluster/history/record.js';
 import { exitText } from '../../../cib/cluster/history/text.js';
@@ -59,18 +59,12 @@ function countText(primitive: Primitive, node: Node, other: string | undefined):
     const threshold = `fail count${other ? ` of ${other}` : ''} reached the limit (migration-threshold=${primitive.migrationThreshold})`;
     return last ? `${threshold}; most recently, ${resultOf(last, '', other)}` : threshold;
   }
-  const fatal = ['start', 'stop'].filter((each) => isFatal(primitive, node, each));
+  const fatal = ['start', 'stop'].filter(
+    (each) => node.attributes.get(`fail-count-${recordedId(primitive)}#${each}_0`) === 'INFINITY',
+  );
   // The history keeps only the last failure, which may not be the one that set the count.
   const task = fatal.find((each) => each === last?.get('operation')) ?? fatal[0];
   const result = last && (!task || task === last.get('operation')) ? resultOf(last, ' there', other) : unknown;
   if (!task) return result;
   return `${result}: a failed ${task} bans it from the node${task === 'start' ? ' (start-failure-is-fatal)' : ''}`;
-}
-
-/** Whether an operation's fail count is INFINITY. */
-function isFatal({ id }: Primitive, { attributes }: Node, task: string): boolean {
-  return [...attributes].some(([name, value]) => {
-    const [, resource = '', operation] = /^fail-count-([^#]+)#(.+)_0$/.exec(name) ?? [];
-    return operation === task && value === 'INFINITY' && withoutInstance(resource) === withoutInstance(id);
-  });
 }

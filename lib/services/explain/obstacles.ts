@@ -6,6 +6,7 @@ import { cloneOf, primitivesIn, printableId, withAncestors, within } from '../..
 import type { Clone, Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { missingTickets } from '../../../cib/cluster/placement/services.js';
+import { lacksQuorum } from '../../../cib/cluster/quorum.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
 import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
 import { memoized } from '../../../cib/order/memo.js';
@@ -46,8 +47,6 @@ export function stopOverridesOf({ primitives }: Subject): Obstacle[] {
 /** The resources that keep a subject from stopping. */
 export const stopBlockersOf = ({ primitives }: Subject): Resource[] =>
   primitives.flatMap((each) => blockedStopOf(each)?.holders ?? []);
-
-const lacksQuorum = ({ quorate, options }: Cluster): boolean => !quorate && options.noQuorumPolicy !== 'ignore';
 
 function* clusterObstacles(cluster: Cluster): IterableIterator<Obstacle> {
   const { options, haveFencing } = cluster;

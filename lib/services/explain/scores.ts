@@ -4,6 +4,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import { groupOf, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
+import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { addScores, INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { groupBy } from '../../../cib/order/lists.js';
@@ -51,12 +52,8 @@ export function withoutRepeatedFailures(parts: readonly Part[]): Part[] {
 function representative({ primitives }: Subject, node: Node): Primitive | undefined {
   const byConfig = [...groupBy(primitives, (each) => definitionOf(each) ?? '').values()];
   const all = byConfig.find((same) => !same.some((each) => willRunOn(each, node))) ?? byConfig[0] ?? [];
-  return (
-    all.find(({ assigned }) => assigned === node) ??
-    all.find((each) => isActiveOn(each, node)) ??
-    best(all, node) ??
-    all[0]
-  );
+  const [best] = all.filter(({ assigned }) => !assigned).sort((a, b) => scoreOn(b, node) - scoreOn(a, node));
+  return all.find(({ assigned }) => assigned === node) ?? all.find((each) => isActiveOn(each, node)) ?? best ?? all[0];
 }
 
 /** A bundled resource also counts as running on its container's host. */
@@ -66,19 +63,7 @@ function willRunOn(primitive: Primitive, node: Node): boolean {
 }
 
 const isActiveOn = ({ activeNodes }: Primitive, node: Node): boolean =>
-  activeNodes.some((each) => {
-    const container = each.remote?.container;
-    return each === node || (container?.isReplicaContainer && container.activeNodes.includes(node));
-  });
-
-function best(instances: readonly Primitive[], node: Node): Primitive | undefined {
-  let found: Primitive | undefined;
-  for (const each of instances) {
-    if (each.assigned) continue;
-    if (!found || scoreOn(each, node) > scoreOn(found, node)) found = each;
-  }
-  return found;
-}
+  activeNodes.some((each) => each === node || hostOf(each, 'current') === node);
 
 const scoreOn = ({ candidates }: Primitive, node: Node): number =>
   candidates.get(node)?.score ?? Number.NEGATIVE_INFINITY;
@@ -126,13 +111,7 @@ export function statesOf(cluster: Cluster, node: Node): NodeState[] {
 
 function partOf(entry: Contribution): Part {
   const { source, id, other, score } = entry;
-  return {
-    source,
-    score,
-    ...(id !== undefined && { id }),
-    ...(other !== undefined && { other }),
-    text: textOf(entry),
-  };
+  return { source, score, ...(id !== undefined && { id }), ...(other !== undefined && { other }), text: textOf(entry) };
 }
 
 /** Descriptions of implicit colocations, by ID. */

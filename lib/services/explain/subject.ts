@@ -1,12 +1,13 @@
-import { historyKey } from '../../../cib/cluster/history/operation.js';
+import { readEntry } from '../../../cib/cluster/history/record.js';
 import { type Action, ActionFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { bundleOf, isPrimitive, primitivesIn, withinAll } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, isPrimitive, primitivesIn } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { latestAction } from '../../scheduler/actions/find.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
+import { instancesNamed } from '../presence.js';
 import type { Standing } from './explanation.js';
 import { failureText } from './failure.js';
 import { stopCause } from './stop.js';
@@ -23,7 +24,7 @@ export interface Subject {
 /** The resource of that id; undefined if there is none. */
 export function subjectNamed(cluster: Cluster, id: string): Subject | undefined {
   const exact = cluster.resourcesById.get(id);
-  const copies = exact ? [exact] : withinAll(cluster.resources).filter(({ xml }) => xml.id === id);
+  const copies = exact ? [exact] : instancesNamed(cluster, id);
   const [resource] = copies;
   return resource && { id, resource, copies, primitives: [...new Set(primitivesIn(copies))] };
 }
@@ -101,14 +102,11 @@ export function standingOf(primitive: Primitive): Standing {
 function failuresOf({ cluster, activeNodes, id, xml }: Primitive): string[] {
   const found = cluster.failedOperations.flatMap((operation) => {
     const node = operation.get('uname') ?? '';
-    const [, name = '', task = ''] = OPERATION.exec(historyKey(operation)) ?? [];
-    if ((name !== id && name !== xml.id) || !activeNodes.some((each) => each.name === node)) return [];
-    return [`${task} on ${node}: ${failureText(operation)}`];
+    const isOwn = [id, xml.id].includes(operation.get('rsc-id')) && activeNodes.some(({ name }) => name === node);
+    return isOwn ? `${readEntry(operation).task} on ${node}: ${failureText(operation)}` : [];
   });
   return [...new Set(found)];
 }
-
-const OPERATION = /^(.+?)_(migrate_to|migrate_from|[^_]+)_\d+$/;
 
 /** Equal for the instances of a primitive, and for the corresponding parts of a bundle's replicas. */
 export const definitionOf = ({ parent, xml }: Primitive): unknown =>

@@ -1,11 +1,9 @@
 /** A command that waits reports whether the cluster did what it asked for. */
 import t from 'tap';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
-import { parseXml } from '../../../cib/xml/parse.js';
 import { nodesByRole } from '../../../lib/services/presence.js';
 import { type Goal, missedGoal } from '../../../lib/waiting/goals.js';
-import { hasActionInFlight, isSettled } from '../../../lib/waiting/pending.js';
+import { pendingActions } from '../../../lib/waiting/pending.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { onlineCib, SteppedCluster } from '../../harness/stepped-cluster.js';
 
@@ -72,30 +70,10 @@ t.test('crm says what becomes of a running resource that it removes', async (t) 
   t.same([...cluster.orphaned], []);
 });
 
-t.test('a pending monitor is in flight unless it is recurring and has failed', async (t) => {
-  const inFlight = (...entries: string[]) => {
-    const cib = parseXml(
-      `<cib><status>${entries.map((attributes) => `<lrm_rsc_op ${attributes}/>`).join('')}</status></cib>`,
-    );
-    return hasActionInFlight({ cib, actions: [] } as unknown as Cluster);
-  };
-  const pending = (operation: string, interval: number) =>
-    `id="op" operation="${operation}" interval="${interval}" operation_key="key" rc-code="193"`;
-  const failure = 'id="a_last_failure_0" operation_key="key" rc-code="1"';
-  t.same(
-    [inFlight(failure), inFlight(pending('monitor', 9)), inFlight(pending('monitor', 9), failure)],
-    [false, true, false],
-  );
-  t.same([inFlight(pending('monitor', 0), failure), inFlight(pending('start', 9), failure)], [true, true]);
-});
-
 t.test('only a recurring action with a start-delay of over five minutes is not awaited', async (t) => {
   const isAwaited = (interval: number, delay: number) => {
     const meta = new Map(Object.entries({ interval: String(interval), 'start-delay': String(delay) }));
-    return !isSettled({
-      cib: parseXml('<cib/>'),
-      actions: [{ runnable: true, task: 'monitor', key: '', meta }],
-    } as never);
+    return pendingActions({ actions: [{ runnable: true, task: 'monitor', key: '', meta }] } as never).length > 0;
   };
   t.same([isAwaited(1, 300_001), isAwaited(1, 300_000), isAwaited(0, 300_001)], [false, true, true]);
 });

@@ -1,22 +1,39 @@
 import t from 'tap';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { operationsInFlight } from '../../../lib/waiting/pending.js';
+import { resourcesInFlight } from '../../../lib/waiting/pending.js';
+import { primitive } from '../../harness/cib.js';
+import { onlineCib } from '../../harness/stepped-cluster.js';
 
-const monitor = (id: string, exit: number, transition: number): string =>
-  `<lrm_rsc_op id="${id}" operation_key="a_monitor_10" operation="monitor" interval="10" rc-code="${exit}"
-    transition-key="1:${transition}:0:dc" last-rc-change="${transition}"/>`;
-const last = (task: string, time: number): string =>
-  `<lrm_rsc_op id="a_last_0" operation="${task}" rc-code="0" last-rc-change="${time}"/>`;
+const PENDING = 193;
+
+const entry = (id: string, task: string, interval: number, exit: number, time: number): string =>
+  `<lrm_rsc_op id="${id}" operation_key="a_${task}_${interval}" operation="${task}" interval="${interval}"
+    rc-code="${exit}" op-status="${exit === PENDING ? -1 : 0}" call-id="${exit === PENDING ? -1 : time}"
+    transition-key="1:${time}:0:dc" last-rc-change="${time}"/>`;
+const last = (task: string, time: number, exit = 0): string => entry('a_last_0', task, 0, exit, time);
+const failure = (time: number): string => entry('a_last_failure_0', 'monitor', 10, 7, time);
+const MONITOR = entry('a_monitor_10', 'monitor', 10, PENDING, 5);
+
+function inFlight(entries: string, { id = 'a', isOnline = true } = {}): string[] {
+  const history = `<lrm_resource id="${id}" class="ocf" provider="pacemaker" type="Dummy">${entries}</lrm_resource>`;
+  const status = `<node_state id="n1" uname="n1" in_ccm="${isOnline}" crmd="${isOnline ? 'online' : 'offline'}"
+    join="member" expected="member"><lrm id="n1"><lrm_resources>${history}</lrm_resources></lrm></node_state>`;
+  return resourcesInFlight(unpack(parseXml(onlineCib({ resources: primitive('a'), status })), { now: 10_000 }));
+}
 
 for (const [name, entries, count] of [
   ['after its start', last('start', 5), 1],
-  ['despite an earlier failure', last('start', 5) + monitor('a_last_failure_0', 7, 2), 1],
-  ['not if it has failed itself', last('start', 5) + monitor('a_last_failure_0', 7, 5), 0],
+  ['despite an earlier failure', last('start', 5) + failure(2), 1],
+  ['not if it has failed itself', last('start', 5) + failure(5), 0],
   ['not after a stop', last('stop', 5), 0],
   ['not after a later demotion', last('demote', 6), 0],
-] as const) {
-  const history = `<lrm_resource id="a">${entries}${monitor('a_monitor_10', 193, 5)}</lrm_resource>`;
-  const cluster = { cib: parseXml(`<cib><status>${history}</status></cib>`), actions: [] } as unknown as Cluster;
-  t.equal(operationsInFlight(cluster).length, count, `a pending monitor is awaited: ${name}`);
+] as const)
+  t.equal(inFlight(entries + MONITOR).length, count, `a pending monitor is awaited: ${name}`);
+
+t.same(inFlight(failure(2)), [], 'a failure is not awaited');
+for (const task of ['monitor', 'start', 'stop']) {
+  t.same(inFlight(last(task, 5, PENDING) + failure(2)), ['a'], `a single ${task} is awaited after a failure`);
+  t.same(inFlight(last(task, 5, PENDING), { id: 'gone' }), ['gone'], `the ${task} of an orphan is awaited`);
+  t.same(inFlight(last(task, 5, PENDING), { isOnline: false }), [], `no ${task} is awaited on an offline node`);
 }
