@@ -83,8 +83,10 @@ async function stopAndStart(client: CibClient, waiter: Waiter, plan: RestartPlan
   await hold.release();
   await waitForOtherHolds(client, waiter, ids);
   const idle = new Stopwatch(waiter);
+  // Only an agent that runs again can still set an attribute because of the restart.
   const awaitsAgent = (now: Cluster): boolean =>
     idle.since('idle') < OUTAGE_GRACE_MS &&
+    affected.some((id) => activeNodes(now, id).length > 0) &&
     dependsOnAgents(
       now,
       outagesIn(plan, now).map(({ demand }) => demand),

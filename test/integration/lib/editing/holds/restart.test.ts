@@ -81,6 +81,20 @@ for (const line of ['crm resource restart a', 'pcs resource restart a', 'crm_res
   });
 }
 
+t.test('a restart waits for no attribute if it has started no agent', async (t) => {
+  const rule = '<rule id="r" score="-INFINITY"><expression id="e" attribute="down" operation="defined"/></rule>';
+  const cluster = clusterOf({
+    resources: primitive('a'),
+    constraints: `<rsc_location id="l" rsc="a">${rule}</rsc_location><rsc_location id="m" rsc="a" node="n2" score="-INFINITY"/>`,
+  });
+  let sleeps = 0;
+  const step = async (kind: string): Promise<void> => {
+    if (kind === 'sleep' && ++sleeps === 1) await cluster.run('crm_attribute -N n1 -n down -v 1');
+  };
+  t.match(await cluster.run('crm resource restart a', { step }), { status: 3, output: /a did not start again/ });
+  t.ok(sleeps < 60, `${sleeps} polls`);
+});
+
 t.test('a restart on one node keeps an earlier ban of the promoted role, and a later ban', async (t) => {
   const cluster = clusterOf(PROMOTABLE);
   await cluster.run('crm_resource --ban -r a -N n2 --promoted');
