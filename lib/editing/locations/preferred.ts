@@ -135,6 +135,7 @@ export const placeText = ({ id, node, isPromoted }: PreferredPlace): string =>
 /**
  * Simulates a relocation, as a move is.
  * @param base a CIB with its status
+ * @returns also that CIB with the constraints
  * @throws CibError `ECANCELED` if no resource would arrive, or another would stay down
  */
 export async function checkRelocation(
@@ -143,11 +144,11 @@ export async function checkRelocation(
   places: readonly PreferredPlace[],
   promoted: string,
   now: Date,
-): Promise<Placing> {
+): Promise<Placing & { readonly cib: Element }> {
   const cib = base.clone();
   for (const constraint of constraintsFor(cib, places, promoted)) sectionIn(cib, 'constraints')?.append(constraint);
   const isReached = (cluster: Cluster): boolean => places.some((place) => isAt(cluster, place));
-  return checkPlacing({ client, now: () => now }, base, cib, isReached, async (moved) =>
+  const placing = await checkPlacing({ client, now: () => now }, base, cib, isReached, async (moved) =>
     withoutPlacing(moved.cib),
   ).catch((error: unknown) => {
     if (!(error instanceof MoveRefused)) throw error;
@@ -157,4 +158,5 @@ export async function checkRelocation(
         : `not get ${places.map(placeText).join(', ')}, as when the stickiness is INFINITY`;
     throw new CibError('ECANCELED', `the relocation would ${problem}; nothing was changed`);
   });
+  return { ...placing, cib };
 }

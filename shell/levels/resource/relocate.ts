@@ -1,6 +1,6 @@
 import { primitivesIn } from '../../../cib/cluster/model/relations.js';
 import { CibError } from '../../../cib/result/error.js';
-import { sectionIn } from '../../../cib/view/view.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import type { Operation, Placing, PreferredPlace } from '../../../lib/editing/operations.js';
 import { withSignalCleanup } from '../../../lib/os/before-signal.js';
@@ -26,7 +26,7 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
     throw new CibError('ENOTSUP', '--rollback-on-failure cannot cover the two commits of relocate');
   const ids = await selected(session, words, 'outermost');
   let places: PreferredPlace[] = [];
-  let placing: Placing | undefined;
+  let placing: (Placing & { cib: Element }) | undefined;
   let hasUnmanaged = false;
   let blocked: PreferredPlace[] = [];
   const constrain: Operation = async (base) => {
@@ -39,10 +39,8 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
     if (places.length === 0 && ids.length > 0)
       blocked = await lib.preferredPlaces(client, cluster, lib.withoutStickiness(cib, [], leaders), ids);
     const promoted = roleName('Promoted', vocabularyOf(cib.get('validate-with')));
-    if (places.length > 0) placing = await lib.checkRelocation(client, cib, places, promoted, session.now());
-    for (const constraint of lib.constraintsFor(cib, places, promoted))
-      sectionIn(cib, 'constraints')?.append(constraint);
-    return { cib };
+    placing = places.length > 0 ? await lib.checkRelocation(client, cib, places, promoted, session.now()) : undefined;
+    return { cib: placing?.cib ?? cib };
   };
   await operate(session, constrain, { intents: ids.map((id) => ({ kind: 'move', id })) });
   for (const id of pinnedResources(await wholeCib(session)).filter((each) => ids.length === 0 || ids.includes(each)))
