@@ -133,7 +133,6 @@ export class Controller {
     const { primitive, task, interval, expected } = operation;
     const isRepeated = this.monitors.has(operation);
     if (interval > 0) this.monitors.set(operation, exit);
-    if (interval > 0 && !isRepeated && exit !== expected) status.record(operation, expected);
     status.record(operation, exit);
     const isProbe = task === 'monitor' && interval === 0;
     if (exit !== expected && !isProbe) status.countFailure(operation);

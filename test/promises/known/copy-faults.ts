@@ -3,16 +3,19 @@ import { factsOf, without } from '../oracles/facts.js';
 import { lastingFacts } from '../oracles/reverts.js';
 import type { Violation } from '../oracles/violation.js';
 import type { Run } from '../play/play.js';
-import { does, EDIT_DB, type Entry, earlier, finds, goesBy, inEither, witness } from './entry.js';
+import { does, EDIT_DB, type Entry, earlier, failsWith, finds, goesBy, inEither, witness } from './entry.js';
 
 const STOP_APP = { kind: 'stop', target: 'app' } as const;
 const COLLEAGUES_STOP = [{ kind: 'colleague writes', at: { step: 'pause', nth: 0 }, intent: STOP_APP }] as const;
 
-/** After a refusal or a rollback, only the warning shows it. */
+/** After a refusal or a rollback, only the warning shows it, or the harm that its end would do. */
 function endsOperatorsState(run: Run): boolean {
   const { before, after, pristine, output } = run;
   const earlier = factsOf(before.cib);
   const lost = without(lastingFacts(run), factsOf(pristine), factsOf(after.cib));
+  const isHarmful = failsWith(run, /would fence \S+, which was stopped cleanly|refuses a change that would leave/);
+  if (isHarmful && without(earlier, factsOf(pristine)).some((fact) => /disabled|unmanaged|maintenance/.test(fact)))
+    return true;
   return lost.some((fact) => earlier.has(fact)) || (run.status !== 0 && output.includes('--keep-operations prevents'));
 }
 

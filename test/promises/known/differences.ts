@@ -1,7 +1,9 @@
 /** The deliberate exceptions to the promises. docs/design/promises.md has a row for each, under the same name. */
+import { REMOTE_NODE, type Target } from '../cases/case.js';
+import { constraintsIn } from '../cases/edits.js';
 import { valuesIn } from '../cases/names.js';
 import { factsOf } from '../oracles/facts.js';
-import { isRefused } from '../oracles/fairness.js';
+import { awaitsFencing, isRefused } from '../oracles/fairness.js';
 import { wasUp } from '../oracles/goals.js';
 import type { Run } from '../play/play.js';
 import {
@@ -23,6 +25,22 @@ const REFUSALS = ['false refusal', 'answers differ'] as const;
 const FAILURES = ['false failure', 'answers differ'] as const;
 
 const refusedWith = (message: RegExp) => inEither((run: Run) => isRefused(run) && failsWith(run, message));
+
+const isNewDown = (run: Run, { target }: { target: Target }): boolean =>
+  !wasUp(run, target) && failsWith(run, /(?:not running: |would leave )\w+-new/);
+
+/** Whether a resource that lacked capacity has taken that of the target. */
+const isDisplaced = ({ given, before, after }: Run, { target }: { target: Target }): boolean =>
+  given.configuration.capacities !== undefined &&
+  !after.places.has(target) &&
+  [...after.places.keys()].some((name) => !before.places.has(name));
+
+/** Whether only pcs or the web UI has kept a constraint. */
+const keepsMore = (run: Run, other: Run): boolean =>
+  goesBy(run, 'pcs', 'page') && constraintsIn(run.after.cib).length > constraintsIn(other.after.cib).length;
+
+const namesDeletedNode = ({ after: { cib } }: Run): boolean =>
+  !factsOf(cib).has(`${REMOTE_NODE} exists`) && constraintsIn(cib).some((each) => each.get('node') === REMOTE_NODE);
 
 export const DIFFERENCES: readonly Entry[] = [
   {
@@ -73,8 +91,7 @@ export const DIFFERENCES: readonly Entry[] = [
     covers: inEither(
       (run) =>
         /file|transaction/.test(run.way.route) &&
-        run.given.change.some((each) => each.kind === 'rename' && !wasUp(run, each.target)) &&
-        failsWith(run, /(?:not running: |would leave )\w+-new/),
+        run.given.change.some((each) => each.kind === 'rename' && (isNewDown(run, each) || isDisplaced(run, each))),
     ),
     witness: witness({ kind: 'rename', target: 'db' }, 'saved file', {
       follow: 'follow',
@@ -92,7 +109,10 @@ export const DIFFERENCES: readonly Entry[] = [
     name: 'The low-level tools delete no references',
     kinds: REFUSALS,
     covers: inEither(
-      (run) => does(run, 'delete') && goesBy(run, 'tool', 'cibadmin') && failsWith(run, /does not conform/),
+      (run) =>
+        does(run, 'delete') &&
+        goesBy(run, 'tool', 'cibadmin') &&
+        (failsWith(run, /does not conform/) || namesDeletedNode(run)),
     ),
     witness: witness({ kind: 'delete', target: 'db' }, 'tool', {
       constraints: [{ type: 'order', target: 'app', other: 'db', spelling: 'id' }],
@@ -130,12 +150,12 @@ export const DIFFERENCES: readonly Entry[] = [
     witness: witness({ kind: 'restart', target: 'db' }, 'crm command', FAILED_START),
   },
   {
-    name: 'pcs refuses a relocation that only an infinite stickiness prevents',
+    name: 'pcs and crm relocate different resources',
     kinds: ['answers differ'],
     covers: ({ run, other = run }) =>
-      run.given.configuration.stickiness === 'INFINITY' &&
-      [run, other].some((each) => goesBy(each, 'pcs') && failsWith(each, /the relocation would not get/)) &&
-      [run, other].some(({ output }) => output.includes('no resource prefers another node')),
+      goesBy(run, 'pcs') !== goesBy(other, 'pcs') &&
+      [run, other].some((each) => failsWith(each, /the relocation would not get/)) &&
+      [run, other].some(({ output }) => /no resource prefers another node|Creating location constraint/.test(output)),
     witness: witness({ kind: 'relocate' }, 'pcs', {
       otherRoute: 'crm command',
       stickiness: 'INFINITY',
@@ -169,7 +189,7 @@ export const DIFFERENCES: readonly Entry[] = [
     covers: ({ run, other = run }) =>
       does(run, 'ungroup') &&
       run.given.configuration.constraints.every(({ spelling }) => spelling !== 'tag') &&
-      [run, other].some(({ output }) => output.includes('Removing Constraint')) &&
+      [run, other].some(({ output }) => /Removing constraint/i.test(output)) &&
       [run, other].some(({ output }) => /modified \S+ from shop to/.test(output)),
     witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
       otherRoute: 'crm command',
@@ -179,7 +199,7 @@ export const DIFFERENCES: readonly Entry[] = [
   {
     name: 'A running node cannot be removed',
     kinds: REFUSALS,
-    covers: inEither((run) => does(run, 'remove node') && failsWith(run, /is (?:still )?active/)),
+    covers: inEither((run) => does(run, 'remove node') && failsWith(run, /is (?:still )?active|is UNCLEAN/)),
     witness: witness({ kind: 'remove node', node: 'node3' }, 'crm command'),
   },
   {
@@ -200,6 +220,66 @@ export const DIFFERENCES: readonly Entry[] = [
     ),
     witness: witness({ kind: 'delete', target: 'db' }, 'crm command', {
       circumstances: [earlier({ kind: 'manage', target: 'db', isOn: false })],
+    }),
+  },
+  {
+    name: 'Removing or renaming a blocked resource needs force',
+    kinds: REFUSALS,
+    covers: refusedWith(/is blocked on \S+, and removing it|is blocked\n.* not stopped, removing/s),
+    witness: witness({ kind: 'rename', target: 'db' }, 'crm command', {
+      hasFencing: false,
+      circumstances: [{ kind: 'blocked', target: 'db' }],
+    }),
+  },
+  {
+    name: 'The low-level tools delete a resource that has not stopped',
+    kinds: ['answers differ'],
+    covers: ({ run, other = run }) =>
+      awaitsFencing(run.given) &&
+      [run, other].some((each) => failsWith(each, /did not stop; the configuration is unchanged/)) &&
+      [run, other].some((each) => goesBy(each, 'tool', 'cibadmin') && each.status === 0),
+    witness: witness({ kind: 'delete', target: 'workers' }, 'crm command', {
+      otherRoute: 'tool',
+      circumstances: [{ kind: 'lost node', node: 'node3', isFenced: false }],
+    }),
+  },
+  {
+    name: 'pcs keeps a constraint that has one set left',
+    kinds: ['answers differ'],
+    covers: ({ run, other = run }) =>
+      does(run, 'delete') &&
+      (keepsMore(run, other) || keepsMore(other, run)) &&
+      [run, other].some(({ output }) => /Resource set \S+ from:/.test(output)),
+    witness: witness({ kind: 'delete', target: 'db' }, 'pcs', {
+      otherRoute: 'crm command',
+      constraints: [{ type: 'colocation', target: 'app', other: 'db', score: 'INFINITY', spelling: 'set' }],
+    }),
+  },
+  {
+    name: "The library overrides no member's own setting",
+    kinds: ['answers differ'],
+    covers: inEither((run) => goesBy(run, 'library') && /Do you want to override \S+ for child/.test(run.output)),
+    witness: {
+      ...witness({ kind: 'manage', target: 'db', isOn: true }, 'library', {
+        otherRoute: 'crm command',
+        circumstances: [{ kind: 'by hand', target: 'db', after: { kind: 'manage', target: 'db', isOn: false } }],
+      }),
+      way: { route: 'library', spelling: 'group', follow: 'no' },
+    },
+  },
+  {
+    name: 'What a plan starts has to run',
+    kinds: ['false failure'],
+    covers: ({ run }) =>
+      (run.verdict?.actions ?? []).some(
+        ({ action, resource }) =>
+          action === 'start' && !run.before.places.has(resource) && failsWith(run, RegExp(`not running: ${resource} `)),
+      ) && valuesIn(run.given, ['condition']).includes('defined pingd'),
+    witness: witness({ kind: 'standby', node: 'node1', isOn: false }, 'crm command', {
+      follow: 'follow',
+      capacities: [4, 0, 0],
+      constraints: [{ type: 'rule', target: 'db', condition: 'defined pingd', score: '-INFINITY', spelling: 'id' }],
+      circumstances: [earlier({ kind: 'standby', node: 'node1', isOn: true })],
     }),
   },
 ];

@@ -68,6 +68,36 @@ export const GATE_FAULTS: readonly Entry[] = [
     }),
   },
   {
+    name: 'a remote node is fenced if the host of its connection is lost during a restart of that connection',
+    kinds: ['healthy node fenced'],
+    covers: ({ run }) =>
+      fencesRemote(run) &&
+      run.given.change.some((each) => each.kind === 'restart' && each.target === REMOTE_NODE) &&
+      run.happened.some(({ value }) => value.kind === 'node dies'),
+    witness: witness({ kind: 'restart', target: REMOTE_NODE }, 'library', {
+      constraints: [
+        { type: 'location', target: 'db', node: REMOTE_NODE, score: '50', spelling: 'id' },
+        { type: 'location', target: REMOTE_NODE, node: 'node1', score: '50', spelling: 'id' },
+      ],
+      interferences: [{ kind: 'node dies', at: { step: 'pause', nth: 0 }, node: 'node1' }],
+    }),
+  },
+  {
+    name: 'a rename starts a second copy beside a node that was stopped in maintenance mode',
+    kinds: ['second copy', 'answers differ'],
+    covers: inEither(
+      (run) =>
+        does(run, 'rename') &&
+        hasDoneHarm(run) &&
+        run.given.circumstances.some((each) => each.kind === 'stopped node' && each.after?.kind === 'maintain node'),
+    ),
+    witness: witness({ kind: 'rename', target: 'db' }, 'crm command', {
+      circumstances: [
+        { kind: 'stopped node', node: 'node1', after: { kind: 'maintain node', node: 'node1', isOn: true } },
+      ],
+    }),
+  },
+  {
     name: 'without fencing, the end of maintenance mode starts a second copy beside a stopped node',
     kinds: ['second copy', 'answers differ'],
     covers: inEither(

@@ -58,7 +58,8 @@ function isUnhindered({ given: { change, circumstances, configuration }, before 
   const isPossible = (intent: Intent): boolean => {
     if (intent.kind !== 'move and clear') return ['restart', 'cleanup', 'refresh', 'relocate'].includes(intent.kind);
     const isThere = primitivesOf(intent.target).some((name) => before.places.get(name)?.includes(intent.node));
-    return stickiness !== '0' && !CLONES.includes(intent.target) && !isThere;
+    // An infinite stickiness ties with the move, and the load decides.
+    return stickiness !== '0' && stickiness !== 'INFINITY' && !CLONES.includes(intent.target) && !isThere;
   };
   return circumstances.length + constraints.length === 0 && !capacities && change.every(isPossible);
 }

@@ -131,12 +131,14 @@ function needlessWait(run: Run): string[] {
   return agentRuns.some(isRecent) ? [] : ['the time ran out, although no action was running'];
 }
 
-/** What a colleague's stop takes down may not return, because another resource has taken its capacity. */
+/** What a colleague's change takes down may not return: another resource has taken its capacity, or its stop has failed. */
 async function ownOutages({ outages, given, way, happened }: Run): Promise<readonly string[]> {
   const lasting = outages?.lasting ?? [];
   const change = colleaguesIntents(happened);
   if (lasting.length === 0 || change.length === 0) return lasting;
-  const theirs = await play({ ...undisturbed(given), change, way: { ...way, route: DIRECT, spelling: 'id' } });
+  const interferences = given.interferences.filter((each) => each.kind === 'agent fails' && each.action === 'stop');
+  const direct = { ...way, route: DIRECT, spelling: 'id' } as const;
+  const theirs = await play({ ...undisturbed(given), interferences, change, way: direct });
   return without(lasting, new Set(theirs.outages?.lasting));
 }
 

@@ -55,10 +55,12 @@ export class Interferences {
       await this.reach(program, step);
     };
     program.afterWrite = (request) => this.signal(program, request);
-    for (const each of this.given.interferences) {
-      if (each.kind === 'agent fails') this.breakAgent(each);
-      if (each.kind === 'rollback dies') this.breakRollback(each);
-    }
+    this.breakAgents();
+    for (const each of this.given.interferences) if (each.kind === 'rollback dies') this.breakRollback(each);
+  }
+
+  breakAgents(): void {
+    for (const each of this.given.interferences) if (each.kind === 'agent fails') this.breakAgent(each);
   }
 
   private breakRollback(fault: Interference & { kind: 'rollback dies' }): void {

@@ -65,7 +65,9 @@ async function stateOf(world: World, title?: string): Promise<State> {
 async function makeChange(world: World, home: Home, given: Case, interferences: Interferences): Promise<Answer> {
   const { change, way } = given;
   if (way.route === DIRECT) {
+    interferences.breakAgents();
     await world.carryOut(change, way.spelling);
+    await world.settle();
     return { status: 0, output: '', verdict: undefined };
   }
   const run = () =>

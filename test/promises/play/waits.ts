@@ -1,7 +1,7 @@
 /** Finds the instances that stay down when every wait has ended, by ending the waits in the cluster. */
 import type { Element } from '../../../cib/xml/element.js';
 import { EPOCH_MS } from '../../simulator/host.js';
-import { type Case, CREATED, type Intent, primitivesOf } from '../cases/case.js';
+import { type Case, CLONES, CREATED, type Intent, primitivesOf, type Target } from '../cases/case.js';
 import { SOON_MS } from '../cases/constraints.js';
 import { removeConstraints, setMeta, setNodeAttribute, setProperty } from '../cases/edits.js';
 import { edited } from '../cases/forms.js';
@@ -33,7 +33,9 @@ export function isRequest(intent: Intent): boolean {
 }
 
 function wantedInstances(change: readonly Intent[], theirs: readonly Intent[], before: Places): Map<string, number> {
-  const wanted = new Map([...before].map(([name, nodes]) => [name, nodes.length]));
+  const cloned = new Set<string>(CLONES.flatMap((clone) => primitivesOf(clone as Target)));
+  // The second copy of a service that an operator has started by hand need not stay.
+  const wanted = new Map([...before].map(([name, nodes]) => [name, cloned.has(name) ? nodes.length : 1]));
   if (change.some(({ kind }) => kind === 'create')) wanted.set(CREATED, 1);
   for (const intent of [...change, ...theirs]) {
     if (intent.kind === 'count')
@@ -101,7 +103,13 @@ export async function endWaits(
     unrequested = lacking(atFirst);
   }
   if (unrequested.length > 0 && named?.length) await endNamedWaits(world, named);
-  const unnamed = named?.length ? lacking(unrequested) : unrequested;
+  let unnamed = named?.length ? lacking(unrequested) : unrequested;
+  // A move to a node that waits may be what lets a resource run there.
+  if (unnamed.length > 0 && named?.length && change.some(({ kind }) => kind === 'move')) {
+    await world.configure(after.cib);
+    await endNamedWaits(world, named);
+    unnamed = lacking(unnamed);
+  }
   if (unnamed.length === 0) return { atFirst, unrequested, unnamed, lasting: [] };
   await world.carryOut([{ kind: 'ticket', isOn: true }]);
   const isLeftOn = (intent: Intent): boolean => !/^(?:maintain|manage)/.test(intent.kind);
