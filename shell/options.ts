@@ -26,6 +26,7 @@ export const OPTIONS = {
   file: value('FILE', 'read commands from a file (- for standard input)', { short: 'f', complete: 'file' }),
   cib: value('NAME', 'work on this shadow copy', { short: 'c', complete: 'shadow' }),
   force: flag('answer every question with yes', { short: 'F' }),
+  override: value('CODE', 'accept the finding with this code, which a refusal names; only this accepts a harm'),
   no: flag('answer every question with no; not a dry run, since most changes ask none', { short: 'n' }),
   'dry-run': flag('preview a command or script: show its diff and the planned actions, and change nothing'),
   wait: flag('wait until the cluster is idle after each change; exit with 3 if it failed', { short: 'w' }),
@@ -60,6 +61,7 @@ type OptionName = keyof typeof OPTIONS;
 /** The options that also work on a line. `-n` does not, because it would be taken for a dry run. */
 const ON_LINES = [
   'force',
+  'override',
   'dry-run',
   'wait',
   'if-plan',
@@ -150,6 +152,7 @@ function interpret(args: Args<OptionName>): CommandLine {
   return {
     options: {
       force: args.has('force'),
+      overrides: args.values('override'),
       no: args.has('no'),
       dryRun: args.has('dry-run'),
       wait: args.has('wait'),
@@ -220,6 +223,8 @@ export function lineOptionsOf(
       if (process.probe !== undefined && process.probe !== text) fail('--probe already names another command');
       options = { ...options, ...checksOf(undefined, text, fail) };
     }
+    for (const { text } of given.get('override') ?? [])
+      options = { ...options, overrides: [...(options.overrides ?? process.overrides ?? []), text] };
     for (const { text } of given.get('comment') ?? []) options = { ...options, comment: text };
     return { options };
   } catch (fault) {

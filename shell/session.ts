@@ -6,6 +6,7 @@ import type { CibClient } from '../lib/clients/cib/client.js';
 import { forced } from '../lib/clients/cib/forced.js';
 import { obscuredNames } from '../lib/command/crm-conf.js';
 import { type Daemons, localDaemons, NO_DAEMONS, refuseOutside } from '../lib/command/daemons.js';
+import { withOverrides } from '../lib/command/override.js';
 import type { Workspace } from '../lib/editing/workspace.js';
 import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
@@ -33,6 +34,8 @@ import type { Editor } from './terminal/editor/editor.js';
 export interface ShellOptions {
   /** Answer every question with yes, and override safety checks. */
   readonly force: boolean;
+  /** The codes of the findings to accept. */
+  readonly overrides?: readonly string[];
   /** Answer every question with no. */
   readonly no: boolean;
   /** Commands change only copies of the CIBs, in memory. */
@@ -224,6 +227,11 @@ export class Session implements SetupContext {
   get prompt(): string {
     const path = this.stack.slice(1).map(({ name }) => name);
     return `crm(${this.cibName}/${this.host})${path.join(' ')}# `;
+  }
+
+  /** The environment for the gate, with the overrides of the command line. */
+  get gateEnv(): Environment {
+    return withOverrides(this.env, this.options.overrides);
   }
 
   /** The CIB that the environment names. */

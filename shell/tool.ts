@@ -57,7 +57,7 @@ const linesOf = (texts: readonly string[]): string[] => texts.flatMap((text) => 
 
 const embedder = (session: Session, name: string, { input, cib = () => session.cib() }: ToolInput): Embedder => ({
   ...session.daemons(name),
-  env: session.env,
+  env: session.gateEnv,
   now: session.now,
   sleep: (milliseconds, signal) => session.sleep(milliseconds, signal),
   askHidden: session.console.askHidden,

@@ -90,13 +90,14 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
   ],
   ['asks which stored pairs the ACLs select', 'web/queries/rights.ts'],
   [
-    'reports on single pairs: their changes, their conflicts, or the matches of a query',
+    'reports on single pairs: their changes, their conflicts, the matches of a query, or those of a request',
     'lib/attributes/edit.ts',
     'lib/attributes/perform.ts',
     'lib/editing/journal/blame.ts',
     'lib/editing/workspace/merge-conflict.ts',
     'lib/simulation/causes/',
     'lib/clients/cib/find.ts',
+    'tools/plain-requests.ts',
   ],
   [
     'looks for a name anywhere in the CIB, whichever object it applies to',

@@ -6,8 +6,10 @@ import type { Attributes, AttributeUpdate, AttributeValue, SyncPoint } from '../
 import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { lastWins } from '../lib/command/exclusive.js';
+import { overrideOption } from '../lib/command/override.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
+import { gated } from './gated.js';
 
 const OPTIONS = {
   name: value('NAME', 'Name of the attribute', { short: 'n', group: 'required', complete: 'attribute' }),
@@ -29,6 +31,7 @@ const OPTIONS = {
     group: 'additional',
   }),
   set: value('SET', '(Advanced) Attribute set to use', { short: 's', group: 'additional', complete: 'set' }),
+  override: overrideOption('additional'),
   node: value('NODE', 'Target node (default: the local node)', {
     short: 'N',
     group: 'additional',
@@ -109,7 +112,7 @@ export const attrdUpdater = command({
     const warning = letter && !args.has('delay') ? `Warning: '${letter}' command given without required --delay` : '';
     const outcome = warning === '' ? {} : { value: { warning } };
     try {
-      const attributes = await context.attributes();
+      const attributes = await gated(context, { force: undefined }).attributes();
       if (command === 'refresh') await attributes.refresh();
       else await attributes.update([updateOf(name ?? '', command, given?.value, args, context)], waitOf(args));
       attributes.close();

@@ -6,6 +6,7 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import { withDisplayOptions } from '../lib/command/display-options.js';
 import { lastWins } from '../lib/command/exclusive.js';
 import { optionListText, optionListXml } from '../lib/command/option-list.js';
+import { overrideOption } from '../lib/command/override.js';
 import { flag, optional, value } from '../lib/os/arguments/option.js';
 import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 import { gated } from './gated.js';
@@ -95,6 +96,7 @@ const OPTIONS = {
     values: ['no', 'local', 'cluster'],
   }),
   utilization: flag('Operate on a utilization attribute of the node', { short: 'z', group: 'additional' }),
+  override: overrideOption('additional'),
   force: flag('Change a cluster option even without quorum, or to a value that is refused', { group: 'additional' }),
   'inhibit-policy-engine': flag('Has no effect', { short: '!', hidden: true, deprecated: true }),
 };

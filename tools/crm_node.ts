@@ -3,7 +3,7 @@ import { CibError } from '../cib/result/error.js';
 import { Element } from '../cib/xml/element.js';
 import { xpathLiteral } from '../cib/xpath/literal.js';
 import { connectAttributes } from '../lib/clients/attributes/live.js';
-import { findElements } from '../lib/clients/cib/find.js';
+import { findElements, queryCib } from '../lib/clients/cib/find.js';
 import {
   type ControllerClient,
   connectController,
@@ -15,6 +15,7 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { lastWins } from '../lib/command/exclusive.js';
 import { helpText } from '../lib/command/help.js';
+import { overrideOption } from '../lib/command/override.js';
 import { flag, value } from '../lib/os/arguments/option.js';
 
 /** A node that the controller has never seen has no state. */
@@ -43,6 +44,7 @@ const OPTIONS = {
     group: 'commands',
     complete: 'node',
   }),
+  override: overrideOption('additional'),
   force: flag('Force a dangerous operation', { short: 'f', group: 'additional' }),
   corosync: flag('Has no effect', { short: 'C', hidden: true, deprecated: true }),
 };
@@ -183,6 +185,12 @@ async function remove(nameOrId: string, controller: ControllerClient, context: C
   const entry = entries.find((each) => each.id === nameOrId || isSameName(each.get('uname') ?? '', nameOrId));
   const name = entry?.get('uname') ?? node?.name ?? nameOrId;
   if (nodes.some((each) => each.isMember && isSameName(each.name, name))) return stillActive;
+  const [{ refuseHarms }, { withoutNode }] = await Promise.all([
+    import('../lib/editing/checks.js'),
+    import('../lib/editing/workspace.js'),
+  ]);
+  const base = await queryCib(client);
+  await refuseHarms(client, { base, cib: withoutNode(base.clone(), name) }, context.env, context.now());
   // A controller that remembers the node would write its state into the CIB again.
   for (const member of nodes.filter(({ isMember }) => isMember)) await controller.purge(name, member.name);
   const requests: Request[] = [

@@ -16,6 +16,7 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { configuredSecrets } from '../lib/command/crm-conf.js';
 import { lastWins } from '../lib/command/exclusive.js';
+import { overrideOf, overrideOption } from '../lib/command/override.js';
 import { quoteWords } from '../lib/command/quote.js';
 import type { Verification } from '../lib/editing/checks.js';
 import { EXIT_CHANGES, hasImpact, type Impact, impactText } from '../lib/editing/impact.js';
@@ -27,6 +28,7 @@ import { type Args, UsageError } from '../lib/os/arguments/parse.js';
 import { readText } from '../lib/os/fs/text.js';
 import { editorOf, userCommand } from '../lib/os/processes/user-command.js';
 import { element } from '../lib/status/xml/make.js';
+import { refuseFindings } from './gated.js';
 
 /** The result of a query or command. */
 interface Value {
@@ -83,6 +85,7 @@ const OPTIONS = {
     group: 'commands',
     complete: 'shadow',
   }),
+  override: overrideOption('additional'),
   force: flag('(Advanced) Allow overwriting or deleting data', { short: 'f', group: 'additional' }),
   merge: flag("With --commit: merge the copy's edits and keep the cluster's newer changes; fail on a conflict", {
     group: 'additional',
@@ -271,37 +274,36 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
   const { warnings } = await run.withRealCib(async (client) => {
     const shadow = await run.readWithBase();
-    const { toolChecks } = await import('../lib/editing/checks.js');
-    const checks = toolChecks(run.context.env, client.backend === 'live' ? 'tool' : 'file');
-    // --force lets it pass the gate. On files, it is as silent as Pacemaker's.
-    const verified = ({ findings }: Verification): void => {
+    const verified = async (verdict: Verification): Promise<void> => {
+      await refuseFindings(verdict, run.context, undefined);
+      // On files, it is as silent as Pacemaker's.
       if (client.backend === 'live')
-        for (const { text } of findings) run.context.warn(`${run.context.program}: warning: ${text}\n`);
+        for (const { text } of verdict.findings) run.context.warn(`${run.context.program}: warning: ${text}\n`);
     };
-    return replacement(run, client, shadow, checks)
+    return replacement(run, client, shadow)
       .then((transaction) => transaction.commit({ verified }))
       .catch(fail);
   });
   return committed(run, warnings);
 }
 
+/** Without --merge, --force selects the replacement, and so overrides nothing. */
+const isForced = (args: Run['args']): boolean => args.has('force') && args.has('merge');
+
 const settingsFor = ({ context, args, instance }: Run, checks: TransactionSettings['checks']): TransactionSettings => ({
   now: () => context.now(),
   env: context.env,
   ifPlan: args.value('if-plan'),
   checks,
-  acceptsErrors: args.has('force'),
-  removal: { waiter: context, force: args.has('force') && !args.has('merge') },
+  acceptsErrors: isForced(args),
+  removal: { waiter: context, lacksForce: true },
   advice: `Resolve the conflicts with: crm cib rebase ${instance}`,
 });
 
-async function replacement(
-  run: Run,
-  client: CibClient,
-  shadow: Shadow,
-  checks: TransactionSettings['checks'],
-): Promise<Transaction> {
+async function replacement(run: Run, client: CibClient, shadow: Shadow): Promise<Transaction> {
   const { Transaction } = await import('../lib/editing/transaction.js');
+  const { toolChecks } = await import('../lib/editing/checks.js');
+  const checks = toolChecks(run.context.env, client.backend === 'live' ? 'push' : 'file');
   return new Transaction(client, await replacementBy(shadow, client, run.args.has('all')), settingsFor(run, checks));
 }
 
@@ -312,22 +314,30 @@ async function verifiedCommit(run: Run, client: CibClient): Promise<Transaction>
     import('../lib/editing/checks.js'),
   ]);
   const shadow = await run.readWithBase();
-  const checks = defaultChecks(run.context.env);
-  if (run.args.has('force') && !run.args.has('merge')) return replacement(run, client, shadow, checks);
-  return new Transaction(client, mergeOf(await Branch.require(shadow, client)), settingsFor(run, checks));
+  const { env } = run.context;
+  if (run.args.has('force') && !run.args.has('merge')) return replacement(run, client, shadow);
+  return new Transaction(client, mergeOf(await Branch.require(shadow, client)), settingsFor(run, defaultChecks(env)));
 }
 
 async function commitVerified(run: Run): Promise<CommandResult<Value>> {
   run.mustExist();
-  const { PlanRefused } = await import('../lib/editing/transaction.js');
+  const { isRefused, PlanRefused } = await import('../lib/editing/transaction.js');
   let lines: string[] = [];
   try {
     const { warnings } = await run.withRealCib(async (client) =>
       (await verifiedCommit(run, client)).commit({
-        verified({ violations, findings, accepted }) {
+        verified(verdict) {
+          const { violations, findings, refusals } = verdict;
           lines = [...violations, ...findings].map(({ text }) => text);
-          if (!accepted && !run.args.has('force'))
-            throw new CibError('schema_validation', 'Verification failed; --force commits anyway', {}, lines);
+          if (!isRefused(verdict, isForced(run.args))) return;
+          const isForceable = run.args.has('merge') && !isRefused(verdict, true);
+          const advice = isForceable ? '; --force commits anyway' : `; ${overrideOf(refusals)} commits anyway`;
+          throw new CibError(
+            'schema_validation',
+            `Verification failed${refusals[0] || isForceable ? advice : ''}`,
+            {},
+            lines,
+          );
         },
         planned(impact) {
           if (hasImpact(impact)) run.context.warn(impactText(impact));

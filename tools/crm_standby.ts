@@ -2,7 +2,9 @@ import { type AttributeRequest, performAttribute } from '../lib/attributes/perfo
 import { combineResults, renderScript, type ScriptReport } from '../lib/attributes/script.js';
 import { type CommandResult, command } from '../lib/command/command.js';
 import { lastWins } from '../lib/command/exclusive.js';
+import { overrideOption } from '../lib/command/override.js';
 import { flag, value } from '../lib/os/arguments/option.js';
+import { gated } from './gated.js';
 
 const COMMANDS = ['query', 'update', 'delete', 'on', 'off'] as const;
 
@@ -43,6 +45,7 @@ export const crmStandby = command({
       group: 'additional',
       complete: 'node',
     }),
+    override: overrideOption('additional'),
     lifetime: value('VALUE', 'Lifetime of the setting', {
       short: 'l',
       group: 'additional',
@@ -67,7 +70,8 @@ export const crmStandby = command({
       node: args.value('node') || 'localhost',
       type: args.value('lifetime'),
     };
-    const perform = (change: Partial<AttributeRequest> = {}) => performAttribute({ ...request, ...change }, context);
+    const checked = gated(context, { force: undefined, keepsResources: true });
+    const perform = (change: Partial<AttributeRequest> = {}) => performAttribute({ ...request, ...change }, checked);
     if (request.type !== undefined) return combineResults([await perform()], quiet);
     switch (request.command) {
       case 'update':

@@ -2,33 +2,31 @@
 import type { Request } from '../cib/operations/request.js';
 import { isChange } from '../cib/operations/table.js';
 import { CibError, ignoreCibError } from '../cib/result/error.js';
+import type { Attributes } from '../lib/clients/attributes/attributes.js';
 import type { CibClient, Reply } from '../lib/clients/cib/client.js';
 import { findElements } from '../lib/clients/cib/find.js';
 import { withCall } from '../lib/clients/cib/forced.js';
+import { isAtStake } from '../lib/clients/cib/stake.js';
 import type { Context } from '../lib/command/context.js';
 import type { Verification, WriterKind } from '../lib/editing/checks.js';
-import { isRoutine } from './routine-requests.js';
+import { isPlain } from './plain-requests.js';
 
 export interface GateOptions {
-  readonly force: boolean;
-  /** The tool knows that its request is routine, which the request's form may not show. */
-  readonly isRoutine?: boolean;
+  /** Whether `--force` was given. Undefined if the command requires it, or gives it another meaning. */
+  readonly force: boolean | undefined;
   /** The tool reports them itself. */
   readonly omitsSideEffects?: boolean;
   /** The tool writes no resources or constraints. */
   readonly keepsResources?: boolean;
 }
 
-async function writerOf(
-  client: CibClient,
-  request: Request,
-  { env }: Context,
-  options: GateOptions,
-): Promise<WriterKind> {
+/** The cluster waits for an agent or a handler of DRBD, so they must never wait for the cluster. */
+export const isAgent = ({ env }: Context): boolean => Boolean(env['OCF_RESOURCE_INSTANCE'] || env['DRBD_RESOURCE']);
+
+async function writerOf(client: CibClient, request: Request, context: Context): Promise<WriterKind> {
   if (client.backend !== 'live') return 'file';
-  // The cluster waits for an agent or a handler of DRBD, so they must never wait for the cluster.
-  const isAgent = Boolean(env['OCF_RESOURCE_INSTANCE'] || env['DRBD_RESOURCE']);
-  return isAgent || options.isRoutine || (await isRoutine(request)) ? 'routine' : 'tool';
+  if (isAgent(context)) return 'routine';
+  return (await isPlain(request)) && !(await isAtStake(client)) ? 'routine' : 'push';
 }
 
 async function hasUnfinishedCopy(client: CibClient): Promise<boolean> {
@@ -40,54 +38,80 @@ async function hasUnfinishedCopy(client: CibClient): Promise<boolean> {
 }
 
 /** @throws CibError if the findings refuse the request */
-function report(
-  { violations, findings, refusals }: Verification,
-  writer: WriterKind,
-  context: Context,
-  options: GateOptions,
-): void {
-  const { program } = context;
-  if (refusals[0] && !options.force) {
-    for (const { text } of refusals) context.warn(`${program}: ${text} (--force overrides this)\n`);
-    throw new CibError('EPERM', refusals[0].text);
+export async function refuseFindings({ refusals }: Verification, context: Context, force: boolean | undefined) {
+  const { acceptanceOf, isHarm, standing } = await import('../lib/editing/checks.js');
+  const [first, ...others] = standing(refusals, force);
+  if (!first) return;
+  for (const each of [first, ...others]) {
+    const advice = force === undefined || isHarm(each) ? acceptanceOf([each]) : '--force overrides this';
+    context.warn(`${context.program}: ${each.text} (${advice})\n`);
   }
+  throw new CibError('EPERM', first.text);
+}
+
+function warnOf({ violations, findings }: Verification, writer: WriterKind, context: Context, options: GateOptions) {
   // The request will fail, so it has none of these effects.
   for (const { code, text } of violations.length > 0 ? [] : findings) {
     // The tools warn of a value themselves, also where nothing is verified. A file may get its fence devices later.
     if (code === 'value-invalid' || (code === 'fence-device-missing' && writer === 'file')) continue;
-    if (!options.omitsSideEffects || !code.startsWith('side-effect')) context.warn(`${program}: warning: ${text}\n`);
+    if (!options.omitsSideEffects || !code.startsWith('side-effect'))
+      context.warn(`${context.program}: warning: ${text}\n`);
   }
 }
 
 async function send(client: CibClient, request: Request, context: Context, options: GateOptions): Promise<Reply> {
-  if (!isChange(request.operation) || request.section === 'status') return client.call(request);
-  const writer = await writerOf(client, request, context, options);
+  if (!isChange(request.operation)) return client.call(request);
+  const writer = await writerOf(client, request, context);
   const isVerified =
-    writer === 'tool' ||
-    context.terminal ||
-    (writer === 'routine' && !options.keepsResources && (await hasUnfinishedCopy(client)));
+    writer === 'push' ||
+    (request.section !== 'status' &&
+      (context.terminal || (writer === 'routine' && !options.keepsResources && (await hasUnfinishedCopy(client)))));
   if (!isVerified) return client.call(request);
   const [{ commitRequest }, { toolChecks }] = await Promise.all([
     import('../lib/editing/transaction.js'),
     import('../lib/editing/checks.js'),
   ]);
   const { env } = context;
+  const { force } = options;
+  const removal = { waiter: context, force: force === true, lacksForce: force === undefined, sparesRemaining: true };
   const settings = {
     now: () => context.now(),
     env,
     checks: toolChecks(env, writer),
-    acceptsErrors: options.force,
-    // As in Pacemaker, a resource that does not stop is no reason to refuse.
-    removal: writer === 'tool' ? { waiter: context, force: true, sparesRemaining: true } : undefined,
+    acceptsErrors: force,
+    removal: writer === 'push' ? removal : undefined,
   };
-  return commitRequest(client, request, settings, { verified: (verdict) => report(verdict, writer, context, options) });
+  return commitRequest(client, request, settings, {
+    async verified(verdict) {
+      await refuseFindings(verdict, context, force);
+      warnOf(verdict, writer, context, options);
+    },
+  }).catch((error: unknown) => {
+    // The tools print only the description of a code.
+    if (error instanceof CibError && error.code === 'EBUSY') context.warn(`${context.program}: ${error.message}\n`);
+    throw error;
+  });
 }
 
 /** Inside crm or pcs, the client has their gate already. */
 export const gatedClient = (client: CibClient, context: Context, options: GateOptions): CibClient =>
   client.verifies ? client : withCall(client, (request) => send(client, request, context, options), { verifies: true });
 
+/** The attribute manager writes the status, so its updates count too. */
+async function gatedAttributes(context: Context): Promise<Attributes> {
+  const attributes = await context.attributes();
+  if (isAgent(context)) return attributes;
+  const update: Attributes['update'] = async (updates, wait) => {
+    const client = await context.cib().catch(ignoreCibError);
+    if (client?.backend === 'live' && (await isAtStake(client)))
+      await (await import('./gated-updates.js')).refuseUpdates(client, updates, context);
+    return attributes.update(updates, wait);
+  };
+  return Object.assign(Object.create(attributes), { update });
+}
+
 export const gated = (context: Context, options: GateOptions): Context => ({
   ...context,
   cib: async () => gatedClient(await context.cib(), context, options),
+  attributes: () => gatedAttributes(context),
 });

@@ -36,13 +36,14 @@ const changeRoute = (
 ): Route => ({
   method: 'POST',
   async run(context) {
-    const { request, digest, force, comment } = (await jsonBodyOf(context.exchange)) as Readonly<
+    const { request, digest, force, override, comment } = (await jsonBodyOf(context.exchange)) as Readonly<
       Record<string, unknown>
     >;
     if (!isChangeRequest(request)) return failure(400, 'Invalid change request.');
     const approval = {
       digest: String(digest),
       force: force === true,
+      ...(Array.isArray(override) && { override }),
       ...(typeof comment === 'string' && { comment: comment.trim() }),
     };
     // The commands are recorded in the history.

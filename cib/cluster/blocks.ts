@@ -107,7 +107,9 @@ function* uncertainResources({ failedOperations, resourcesById }: Cluster): Iter
     const isProbe = isProbeEntry(entry);
     const cause = isProbe ? 'its agent cannot probe it' : 'both its stop and its probe have failed';
     const scope = `--resource ${resource} --node ${node}`;
-    const otherwise = isProbe ? `. Or stop it by hand and run: crm_resource --cleanup --force ${scope}` : '';
+    const otherwise = isProbe
+      ? `. Or stop it by hand and run: crm_resource --cleanup --override second-copy ${scope}`
+      : '';
     yield {
       kind: 'may-be-active',
       resource: withoutInstance(id),

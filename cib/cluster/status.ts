@@ -46,7 +46,7 @@ export function unpackStatus(cluster: Cluster, status: Element | undefined): voi
   const unpacking: Unpacking = { cluster, states, stopNeeded: [], withoutSecret: [] };
   // The state of a guest or remote node is known only when that of its connection is.
   while (unpackHistories(unpacking, false) || unpackWithoutSecret(unpacking));
-  unpackHistories(unpacking, cluster.options.fencingEnabled);
+  unpackHistories(unpacking, cluster.options.fencingEnabled || cluster.run.allHistories === true);
   unpackWithoutSecret(unpacking);
   for (const container of unpacking.stopNeeded) {
     const { node } = whereActive(container);

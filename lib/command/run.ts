@@ -6,6 +6,7 @@ import { type Args, OptionError, parseArgs, UsageError } from '../os/arguments/p
 import type { Command, CommandResult, Format } from './command.js';
 import type { Context, LogLevel } from './context.js';
 import { allOptions, helpText } from './help.js';
+import { withOverrides } from './override.js';
 import { renderText } from './render.js';
 import { reportSuccess } from './success.js';
 import { suggest } from './suggest.js';
@@ -90,6 +91,7 @@ export async function runCommand(
   // With --output-to, crm_mon may never end, and must be able to report that it cannot write the file.
   const warnings = isStructured(format) && to === '-' && !receiver ? collectWarnings(context) : [];
   for (const text of deprecations) context.warn(text);
+  if (args.has('override')) Object.assign(context, { env: withOverrides(context.env, args.values('override')) });
   // Resource agents expect their writes to succeed without quorum, as they do on Pacemaker.
   if (args.has('force') || context.env['OCF_RESOURCE_INSTANCE']) {
     const open = context.cib.bind(context);

@@ -22,6 +22,7 @@ export { admit, EMPTY_PLAN_ID, errorOf, type Objection, type Plan, PlanRefused }
 export { checkPreconditions, type Preconditions, revisionText } from './plan/preconditions.js';
 export { statusChanges } from './plan/status.js';
 export { diffLines, planIdText } from './plan/text.js';
+export { isRefused, verificationFailed } from './transaction/findings.js';
 export { exposuresFor } from './transaction/forecast.js';
 export type { RemovalPolicy } from './transaction/removal.js';
 export { watchingTrials } from './trial/watch.js';

@@ -8,7 +8,7 @@ export {
   type Question,
   Reconciler,
 } from './transaction/conflicts.js';
-export { changeCib, deleteNode } from './workspace/change.js';
+export { changeCib, deleteNode, withoutNode } from './workspace/change.js';
 export { Configuration, ConfigurationEditor } from './workspace/configuration.js';
 export { readCurrent } from './workspace/current.js';
 export { existingOf } from './workspace/drafts.js';

@@ -13,6 +13,8 @@ export interface ToolRun {
 /** The local node and its access to the cluster, supplied by the front end. */
 export interface SetupContext {
   readonly env: Record<string, string | undefined>;
+  /** With the overrides of the command line, if `env` lacks them. */
+  readonly gateEnv?: Readonly<Record<string, string | undefined>>;
   /** Name of this node. */
   readonly host: string;
   readonly now: () => Date;

@@ -69,7 +69,7 @@ export interface Hosts extends SbdHosts {
 }
 
 export interface HostEngine {
-  readonly context: Pick<SetupContext, 'env' | 'host' | 'now' | 'sleep'>;
+  readonly context: Pick<SetupContext, 'env' | 'gateEnv' | 'host' | 'now' | 'sleep'>;
   readonly hosts: Hosts;
   /** Absent if the command edits a file instead of the cluster. */
   readonly baseline: Baseline | undefined;

@@ -84,30 +84,27 @@ export async function committingCib(session: Session, options: Immediate = {}): 
   return committingClient(client, (request) => operate(session, byRequest(request, session.now, needsPlan), options));
 }
 
-const refusal = (): CibError =>
-  new CibError('schema_validation', 'verification failed; nothing was changed (--force commits anyway)');
-
 /**
  * Verifies an operation in advance, for a command that has to write something else before it.
  * @param resolved the finding that this earlier write resolves
  * @throws CibError if `commitNow` would refuse the operation
  */
 export async function refuseFaulty(session: Session, operation: Operation, resolved: FindingCode): Promise<void> {
-  if (session.options.force) return;
-  const { commandChecks } = await import('../../lib/editing/checks.js');
-  const { changeBy, Transaction } = await import('../../lib/editing/transaction.js');
+  const { commandChecks, standing } = await import('../../lib/editing/checks.js');
+  const { changeBy, Transaction, verificationFailed } = await import('../../lib/editing/transaction.js');
   const client = await session.cib();
   const settings = { now: session.now, checks: commandChecks(await checkSettings(session), undefined) };
   const { refusals } = await new Transaction(client, await changeBy(client, operation), settings).verify();
-  const errors = refusals.filter(({ code }) => code !== resolved);
+  const errors = standing(refusals, session.options.force).filter(({ code }) => code !== resolved);
   for (const each of errors) session.tell({ ...each, level: 'error' });
-  if (errors.length > 0) throw refusal();
+  if (errors.length > 0) throw verificationFailed({ refusals: errors }, '--force');
 }
 
 /** Reports the problems that the change adds, and is refused by its errors. */
 export async function commitNow(session: Session, source: Edits | Change, options: Immediate = {}): Promise<Committed> {
-  const { commandChecks } = await import('../../lib/editing/checks.js');
-  const { now, env } = session;
+  const { commandChecks, standing } = await import('../../lib/editing/checks.js');
+  const { verificationFailed } = await import('../../lib/editing/transaction.js');
+  const { now, gateEnv: env } = session;
   const { force } = session.options;
   const client = await session.cib();
   const isShadow = Boolean(env['CIB_shadow']);
@@ -124,9 +121,9 @@ export async function commitNow(session: Session, source: Edits | Change, option
   const reviewer: Reviewer = {
     verified({ findings, refusals }) {
       session.change.findings = findings.map(({ code }) => code);
-      for (const each of findings)
-        session.tell({ ...each, level: refusals.includes(each) && !force ? 'error' : 'warning' });
-      if (!force && refusals.length > 0) throw refusal();
+      const errors = standing(refusals, force);
+      for (const each of findings) session.tell({ ...each, level: errors.includes(each) ? 'error' : 'warning' });
+      if (errors.length > 0) throw verificationFailed({ refusals: errors }, '--force');
     },
     planned:
       client.backend === 'live' && !options.isApproved ? confirming(session, new Consent(options.intents)) : undefined,

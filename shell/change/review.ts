@@ -55,7 +55,13 @@ function reviewerFor(session: Session, options: ReviewOptions, held: Verificatio
       if (shouldAsk && session.isOnTerminal && verdict.accepted) held.push(verdict);
       else showVerdict(session, verdict);
       if (verdict.accepted) return false;
-      if (options.force || session.options.force) session.say('info', 'commit forced');
+      const { isRefused, verificationFailed } = await import('../../lib/editing/transaction.js');
+      const isForced = options.force || session.options.force;
+      if (isRefused(verdict, true)) {
+        const refusals = (await import('../../lib/editing/checks.js')).standing(verdict.refusals, isForced);
+        throw new CibError('EINVAL', verificationFailed({ refusals }).message);
+      }
+      if (isForced) session.say('info', 'commit forced');
       else await confirmDespite(session, verdict);
       return true;
     },

@@ -17,7 +17,7 @@ export async function checkSettings(session: Session): Promise<CheckSettings> {
   const preferences = await session.preferences();
   return {
     writer: 'commit',
-    env: session.env,
+    env: session.gateEnv,
     agents: agentCatalog(session.env),
     frequency: preferences.get('core.check_frequency') as CheckSettings['frequency'],
     strict: preferences.get('core.check_mode') === 'strict',
@@ -55,7 +55,7 @@ export async function transactionSettings(
       : await conflictPolicy(session, line, options.prefer)),
     ...options.preconditions,
     now: session.now,
-    env: session.env,
+    env: session.gateEnv,
     rulesAt: options.at,
     checks: { ...(await checkSettings(session)), statedClusterName: options.statedClusterName },
     acceptsErrors: force,

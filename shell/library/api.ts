@@ -85,8 +85,10 @@ export interface CommitOptions extends CallOptions {
   readonly follow?: boolean;
   /** Like `follow`, and roll such a change back. */
   readonly rollbackOnFailure?: boolean;
-  /** Override errors of verification, and a lack of quorum. */
+  /** Override errors of verification that are no harms, and a lack of quorum. */
   readonly force?: boolean;
+  /** Accept the findings with these codes. */
+  readonly override?: readonly string[];
   /** For `crm cib log`. */
   readonly comment?: string | undefined;
 }
@@ -157,7 +159,9 @@ export interface Transaction {
   /** Checks the whole configuration, with the edits. */
   verify(options?: CallOptions): Promise<Remarks & { readonly accepted: boolean }>;
   /** The diff and the actions of `commit`. Throws if that would be refused. */
-  plan(options?: Pick<CommitOptions, 'force' | 'signal'>): Promise<Plan & Remarks & { readonly plan_id: string }>;
+  plan(
+    options?: Pick<CommitOptions, 'force' | 'override' | 'signal'>,
+  ): Promise<Plan & Remarks & { readonly plan_id: string }>;
   /** Merges the edits with concurrent changes, verifies the result, and writes it as one change. */
   commit(options?: TransactionCommitOptions): Promise<Answer>;
 }

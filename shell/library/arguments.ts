@@ -37,6 +37,7 @@ export const COMMIT_OPTIONS: Kinds<CommitOptions> = {
   follow: 'flag',
   rollbackOnFailure: 'flag',
   force: 'flag',
+  override: 'names',
   comment: 'text',
   signal: 'signal',
 };

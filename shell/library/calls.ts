@@ -162,10 +162,10 @@ export class Calls {
 
 /** An aborted call settles only when its action has ended, so that it sends nothing afterwards. */
 async function perform(session: Session, action: Action, options: CommitOptions, { ending }: Call): Promise<Document> {
-  const { signal, comment, force = false, ...others } = options;
+  const { signal, comment, force = false, override: overrides = [], ...others } = options;
   await session.applyPreferences();
   // A saved `core.force` or `core.wait` is meant for the user's shell.
-  session.options = { ...session.options, ...others, force, wait: false };
+  session.options = { ...session.options, ...others, force, overrides, wait: false };
   session.env['CIB_comment'] = comment;
   session.messages.errors = [];
   ending.signal.throwIfAborted();

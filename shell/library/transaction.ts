@@ -177,8 +177,8 @@ class StagedEdits implements Transaction {
     return { accepted: result === true, messages, findings };
   }
 
-  async plan(options: Pick<CommitOptions, 'force' | 'signal'> = {}): ReturnType<Transaction['plan']> {
-    checkOptions(options, { force: 'flag', signal: 'signal' });
+  async plan(options: Pick<CommitOptions, 'force' | 'override' | 'signal'> = {}): ReturnType<Transaction['plan']> {
+    checkOptions(options, { force: 'flag', override: 'names', signal: 'signal' });
     const { result, messages, findings } = await this.#call(options, async (session) => {
       const { planOfCommit, planResult } = await import('../change/plans.js');
       return planResult(session, await planOfCommit(session, await session.workspace(), this.#review()));

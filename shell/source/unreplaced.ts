@@ -1,7 +1,9 @@
 /** Notices a `${NAME}` that is stored as it is. That is valid text, which an agent's shell may expand. */
-import { tryOrUndefined } from '../../cib/result/error.js';
+
+import { CibError, tryOrUndefined } from '../../cib/result/error.js';
 import { mayUseVariables, usesIn, type Variables } from '../grammar/variables.js';
 import { logicalLines, scanWords, type Word } from '../grammar/words.js';
+import type { SourceText } from '../syntax/read.js';
 import type { Diagnostic } from './diagnostic.js';
 import type { Source } from './entries.js';
 
@@ -46,4 +48,19 @@ export function unreplacedVariables({ file, text, variables }: Source): Diagnost
     }
   }
   return [...found.values()];
+}
+
+/** A value that is only a variable has no use as text: the file's values were forgotten. */
+export function forgottenValuesOf({ file, text, variables }: SourceText): CibError[] {
+  const lines = (!variables && mayUseVariables(text) && tryOrUndefined(() => logicalLines(text))) || [];
+  return lines
+    .filter((line) => mayUseVariables(line.text) && !line.text.startsWith('#'))
+    .flatMap((line) =>
+      scanWords(line.text).flatMap((word) => {
+        const [, name] = /^([\w-]+)=\$\{\w+\}$/.exec(word.text) ?? [];
+        if (name === undefined || !needsValues(word.text)) return [];
+        const problem = `${name} is only a variable: give its value with \`apply --vars FILE\`, or use --force to store that text`;
+        return new CibError('EINVAL', problem, { ...(file !== undefined && { file }), ...line.place(word.start) });
+      }),
+    );
 }

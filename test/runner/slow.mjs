@@ -22,8 +22,9 @@ export const SLOW_TESTS = [
   'lib/attributes/concurrent',
   'lib/attributes/inherited',
   'lib/editing/checks/codes',
-  'lib/editing/checks/consequences',
+
   'lib/editing/checks/deployed',
+  'lib/editing/checks/fencings',
   'lib/editing/checks/unfinished',
   'lib/editing/effects',
   'lib/editing/holds/deferred',
@@ -102,6 +103,7 @@ export const SLOW_TESTS = [
   'tools/clone-ids',
   'tools/crm_attribute',
   'tools/crm_shadow',
+  'tools/gate',
   'tools/mistakes',
   'tools/pcs/checkpoints',
   'tools/pcs/cib-commands',

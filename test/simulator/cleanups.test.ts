@@ -11,7 +11,7 @@ import { place, rolesOf } from './stack/scenarios/steps.js';
 const home = t.testdir();
 const crm = ({ site }: Run, line: string) => runCrm(site, site.dc as Machine, home, line, {});
 
-t.test('only a forced cleanup confirms that a blocked resource has stopped', { timeout: 0 }, async (t) => {
+t.test('only an override confirms that a blocked resource has stopped', { timeout: 0 }, async (t) => {
   await new Run(1, { ...PLAIN, hasExtra: true }).play(async (run) => {
     const { site } = run;
     const [, node] = rolesOf(site);
@@ -27,10 +27,18 @@ t.test('only a forced cleanup confirms that a blocked resource has stopped', { t
     };
     for (const line of ['refresh x', 'cleanup x', 'cleanup', 'cleanup force', `refresh x ${node.name} force`])
       t.same(await placesAfter(line), [node.name]);
-    t.match(JSON.stringify(await crm(run, 'resource why x')), `--cleanup --force --resource x --node ${node.name}`);
+    t.match(
+      JSON.stringify(await crm(run, 'resource why x')),
+      `--cleanup --override second-copy --resource x --node ${node.name}`,
+    );
     site.reality.set(node.name, 'x', undefined);
     t.same(await placesAfter('cleanup x'), []);
-    t.equal((await placesAfter(`cleanup x ${node.name} force`)).length, 1, 'it starts on another node');
+    t.same(await placesAfter(`cleanup x ${node.name} force`), []);
+    t.equal(
+      (await placesAfter(`cleanup x ${node.name} --override second-copy`)).length,
+      1,
+      'it starts on another node',
+    );
   });
 });
 
@@ -45,7 +53,7 @@ t.test('a refresh on a lost node is refused until that node is fenced', { timeou
     for (const line of [`refresh x ${node.name}`, `refresh x ${node.name} force`]) {
       const { status } = await crm(run, `resource ${line}`);
       t.not(status.code, 0, line);
-      t.match(JSON.stringify(status), `${node.name} is UNCLEAN`);
+      t.match(JSON.stringify(status), `${node.name}, which is UNCLEAN`);
     }
     for (const line of ['refresh', 'refresh x', `cleanup x ${node.name}`, 'cleanup x force'])
       t.equal((await crm(run, `resource ${line}`)).status.code, 0, line);

@@ -114,7 +114,8 @@ export class CibCall {
     const timed = withCall(client, (each) => withTimeout(timeoutMs, client.call(each)));
     const isRestore = request.operation === 'replace' && client.backend === 'live';
     const sent = isRestore ? await (await import('./holds.js')).withoutEndedRestarts(timed, request) : request;
-    const { output, upgrade } = await gatedClient(timed, this.context, { force: this.args.has('force') }).call(sent);
+    const force = (COMMANDS[this.name] as CibCommand).unsafe ? undefined : this.args.has('force');
+    const { output, upgrade } = await gatedClient(timed, this.context, { force }).call(sent);
     if (upgrade && upgrade.length > 0) {
       const { reportUpgrade } = await import('../../lib/command/upgrade-report.js');
       reportUpgrade(upgrade, this.context);

@@ -1,4 +1,5 @@
 import { SECTIONS } from '../../cib/document/sections.js';
+import { overrideOption } from '../../lib/command/override.js';
 import { flag, optional, value } from '../../lib/os/arguments/option.js';
 
 const command = { group: 'commands' } as const;
@@ -42,6 +43,7 @@ export const OPTIONS = {
   'xml-text': value('STRING', 'Read XML from this string; overrides --xml-pipe', { short: 'X', ...data }),
   'xml-pipe': flag('Read XML from standard input', { short: 'p', ...data }),
 
+  override: overrideOption('additional'),
   force: flag('Force a dangerous operation', { short: 'f', ...additional }),
   timeout: value('value', 'Timeout in seconds; a change that times out may still take effect', {
     short: 't',

@@ -1,21 +1,27 @@
 import { CibError } from '../../cib/result/error.js';
 import { withClient } from '../../lib/clients/with-client.js';
+import { isOverridden, refuseHarms } from '../../lib/editing/checks.js';
 import { cleanup as cleanupOf, historyName, routeTo, unreachable } from '../../lib/editing/operations.js';
+import { isAgent } from '../gated.js';
 import { type ClusterJob, operate, type ResourceJob } from './job.js';
 
 /** `--cleanup` and `--refresh`. */
 export function cleanup(job: ClusterJob): Promise<undefined> {
   const { request, resource, node, cluster, client, context } = job;
-  const { command, operation, interval, force, strict } = request;
+  const { command, operation, interval, force } = request;
   const wanted = {
     resources: resource && new Map([[request.resource ?? '', resource]]),
     node,
-    force: force || strict,
-    confirmsStop: force,
+    force,
+    confirmsStop: isOverridden('second-copy', context.env),
     failures: command === 'refresh' ? undefined : { operation, interval },
   };
   const target = { backend: client.backend, daemons: context, shadow: context.env['CIB_shadow'] };
-  return operate(job, (cib, remarks) => cleanupOf({ cib, cluster }, wanted, target, remarks));
+  return operate(job, async (base, remarks) => {
+    const edits = cleanupOf({ cib: base, cluster }, wanted, target, remarks);
+    if (!isAgent(context)) await refuseHarms(client, { base, cib: edits.cib }, context.env, context.now());
+    return edits;
+  });
 }
 
 /** Inject a resource failure. On a CIB file or shadow copy this is a dry run. */

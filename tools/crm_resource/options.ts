@@ -1,4 +1,5 @@
 import { tryInterval } from '../../cib/time/interval.js';
+import { overrideOption } from '../../lib/command/override.js';
 import { flag, optional, value } from '../../lib/os/arguments/option.js';
 
 const QUERY = { group: 'queries' } as const;
@@ -88,8 +89,8 @@ export const OPTIONS = {
   ),
   cleanup: flag(
     'Clean up a failed resource (default: all): clear its fail count and history. Filter by node with -N, and by ' +
-      'operation with -n and -I. Includes its parent unless --force is given, which also confirms that the ' +
-      'resource has stopped where it is blocked because its agent cannot probe it',
+      'operation with -n and -I. Includes its parent unless --force is given. --override second-copy confirms ' +
+      'that the resource has stopped where it is blocked because its agent cannot probe it',
     { short: 'C', ...COMMAND },
   ),
   refresh: flag(
@@ -198,8 +199,11 @@ export const OPTIONS = {
     ...ADDITIONAL,
   }),
   all: flag('With --list-options, list advanced and deprecated options too (XML output always does)', ADDITIONAL),
-  force: flag('Override safety checks', { short: 'f', ...ADDITIONAL }),
-  'pcs-strict': flag('For pcs: leave out the parent as --force does, but confirm no stop', { hidden: true }),
+  override: overrideOption(ADDITIONAL.group),
+  force: flag(
+    'Change the configuration even without quorum. With --ban, --delete and --set-property, also override errors',
+    { short: 'f', ...ADDITIONAL },
+  ),
   'pcs-in-place': flag('For pcs: a restart keeps the nodes and roles', { hidden: true }),
 };
 

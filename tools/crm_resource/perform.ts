@@ -24,9 +24,9 @@ export async function perform(args: Args<Name>, context: Context): Promise<Comma
   let reason: string | undefined;
   try {
     const request = requestOf(args);
-    const isRoutine = request.attribute.set === 'utilization';
+    const isForceable = (['ban', 'delete', 'set-property'] as const).some((name) => args.has(name));
     // `changeAttribute` reports the side effects, also on files.
-    const options = { force: args.has('force'), isRoutine, omitsSideEffects: true };
+    const options = { force: isForceable ? args.has('force') : undefined, omitsSideEffects: true };
     exit = await attempt(request, gated(withFile(args, context), options), report);
   } catch (error) {
     if (error instanceof OperationFailed) reason = error.reason;

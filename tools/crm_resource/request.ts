@@ -36,7 +36,6 @@ export interface Request {
   /** Wait for the cluster after the command. */
   readonly waits: boolean;
   readonly force: boolean;
-  readonly strict: boolean;
   readonly keepsPlaces: boolean;
   readonly quiet: boolean;
   readonly recursive: boolean;
@@ -118,7 +117,6 @@ export function requestOf(args: Args<Name>): Request {
     newValue: args.value('parameter-value'),
     waits: waitsAfterChange(args),
     force: args.has('force'),
-    strict: args.has('pcs-strict'),
     keepsPlaces: args.has('pcs-in-place'),
     quiet: args.has('quiet'),
     recursive: args.has('recursive') || args.has('stack'),

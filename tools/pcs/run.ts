@@ -175,6 +175,7 @@ export function checkOptions({ options = [], formats = [], changed, hasPlan }: P
   if (known.has('f') || hasPlan) known.add('dry-run').add('if-plan');
   // On a live cluster these commands also accept --force, which overrides a lack of quorum.
   if (known.has('f') && !given.has('f')) known.add('force');
+  if (known.has('force') || known.has('dry-run')) known.add('override');
   const others = [...given.keys()].filter((name) => !known.has(name)).map(withDashes);
   if (others.length > 0) {
     const verb = plural(others.length, 'is');

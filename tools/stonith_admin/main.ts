@@ -1,8 +1,9 @@
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { types } from '../../lib/agents/list.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import { type CommandResult, command } from '../../lib/command/command.js';
+import type { Context } from '../../lib/command/context.js';
 import { firstListedWins } from '../../lib/command/exclusive.js';
 import { helpText } from '../../lib/command/help.js';
 import { nameOfNodeId } from '../../lib/command/node-id.js';
@@ -84,6 +85,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
       default: {
         const isId = name === 'last' && args.has('as-node-id');
         const nodeName = isId ? await nameOfNodeId(args.value('last') ?? '', context) : undefined;
+        if (name === 'confirm' && !args.has('force')) await requireNode(args.value('confirm') ?? '', context);
         let fencer: Fencer;
         try {
           fencer = await context.fencer(args.value('tag'), args.has('force'));
@@ -168,3 +170,19 @@ const listXml = (devices: readonly string[]): Element =>
     { name: 'installed fence devices', count: String(devices.length) },
     devices.map((device) => new Element('item', { name: 'device' }, [new Text(device)])),
   );
+
+/** The confirmation of a mistyped name would leave the lost node unconfirmed. Without the CIB, the fencer decides. */
+async function requireNode(name: string, context: Context): Promise<void> {
+  const { findElements } = await import('../../lib/clients/cib/find.js');
+  const { unknownIdText } = await import('../../lib/command/suggest.js');
+  const xpath = '/cib/configuration/nodes/node | /cib/status/node_state';
+  const entries = await context
+    .cib()
+    .then((client) => findElements(client, xpath, true))
+    .catch(ignoreCibError);
+  const known = entries?.flatMap((entry) => entry.get('uname') ?? []) ?? [];
+  const isMeant = (entry: Element): boolean =>
+    entry.id === name || entry.get('uname')?.toLowerCase() === name.toLowerCase();
+  if (known.length > 0 && !entries?.some(isMeant))
+    throw new CibError('ENXIO', `${unknownIdText(['node'], name, known)}; nothing was confirmed`);
+}

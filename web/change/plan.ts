@@ -50,6 +50,8 @@ export interface Approval {
   readonly digest: string;
   /** Apply despite verification errors. */
   readonly force?: boolean;
+  /** The codes of the accepted harms. */
+  readonly override?: readonly unknown[];
   /** For the history. */
   readonly comment?: string | undefined;
 }
@@ -135,7 +137,7 @@ export async function applyChange(
 async function applyEdits(
   client: LiveClient,
   request: Exclude<ChangeRequest, OperationRequest>,
-  { digest, force, comment }: Approval,
+  { digest, force, override = [], comment }: Approval,
   planner: Planner & Required<Pick<Planner, 'follow'>>,
 ): Promise<Applied> {
   const { previews, follow } = planner;
@@ -153,7 +155,7 @@ async function applyEdits(
     previews.keep(reviewed.plan.digest, draft);
     return { plan: reviewed.plan };
   }
-  if (reviewed.plan.needsForce && !force) {
+  if ((reviewed.plan.needsForce && !force) || reviewed.plan.harms?.some((code) => !override.includes(code))) {
     const findings = [...(draft.objections ?? []), ...reviewed.verdict.findings.map(({ text }) => text)];
     throw new CibError('EINVAL', 'Verification failed; nothing was changed', {}, findings);
   }

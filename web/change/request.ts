@@ -80,6 +80,8 @@ export interface PlanView extends Impact {
   readonly warnings?: readonly string[];
   /** The findings stop the change unless it is forced. */
   readonly needsForce?: boolean;
+  /** The codes of the findings that force does not accept. Each needs its own override. */
+  readonly harms?: readonly string[];
   /** The lines of the diff, as crm prints them. */
   readonly changes: readonly string[];
   /** The effects by service. */

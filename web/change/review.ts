@@ -5,7 +5,8 @@ import { CibError } from '../../cib/result/error.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { localDaemons } from '../../lib/command/daemons.js';
-import { commandChecks, defaultChecks, type Verification } from '../../lib/editing/checks.js';
+import { withOverrides } from '../../lib/command/override.js';
+import { commandChecks, defaultChecks, isHarm, type Verification } from '../../lib/editing/checks.js';
 import { type Impact, impactWarnings, sectionsOf } from '../../lib/editing/impact.js';
 import { errorOf, PlanRefused, Transaction, type TransactionSettings } from '../../lib/editing/transaction.js';
 import { type ConflictPolicy, type Edits, withAuthor } from '../../lib/editing/workspace.js';
@@ -48,9 +49,9 @@ export const waiterOf = ({ now, waiter }: Requester): Waiter =>
   waiter ?? { ...localDaemons(process.env, 'pcsd'), now: () => new Date(now()) };
 
 /** `applyChange` demands the user's consent to errors. */
-const settingsFor = ({ user, now, waiter }: Requester): TransactionSettings => ({
+const settingsFor = ({ user, now, waiter }: Requester, overrides?: readonly string[]): TransactionSettings => ({
   acceptsErrors: true,
-  checks: defaultChecks({ ...process.env, CIB_user: user }),
+  checks: defaultChecks(withOverrides({ ...process.env, CIB_user: user }, overrides)),
   env: { ...process.env, CIB_user: user },
   now: () => new Date(now()),
   removal: { waiter: waiterOf({ now, waiter }) },
@@ -84,17 +85,19 @@ export async function review(client: CibClient, draft: PreviewedEdits, requester
   const { diff, verdict, warnings, impact = NO_IMPACT, id, refusal } = planned;
   const violations = verdict.violations.map(({ text }) => text);
   if (violations.length > 0) throw new CibError('schema_validation', undefined, {}, violations);
-  if (refusal) throw errorOf(refusal);
+  if (refusal && !refusal.isByFindings) throw errorOf(refusal);
   const textsOf = (isError: boolean): string[] =>
     verdict.findings
       .filter(({ level, serious = false }) => (serious || level === 'error') === isError)
       .map(({ text }) => text);
+  const harms = [...new Set(verdict.refusals.filter(isHarm).map(({ code }) => code))];
   const plan: PlanView = {
     commands,
     remarks: draft.remarks,
     errors: [...objections, ...textsOf(true)],
     warnings: [...textsOf(false), ...warnings, ...impactWarnings(impact)],
-    needsForce: !verdict.accepted || objections.length > 0,
+    needsForce: !verdict.refusals.every(isHarm) || objections.length > 0,
+    ...(harms.length > 0 && { harms }),
     changes: diff ? diffLinesOf(await changesIn(diff)) : [],
     ...impact,
     sections: sectionsOf(impact),
@@ -104,6 +107,9 @@ export async function review(client: CibClient, draft: PreviewedEdits, requester
   };
   return { plan, verdict };
 }
+
+const findingTexts = ({ violations, findings }: Verification): string[] =>
+  [...violations, ...findings].map(({ text }) => text);
 
 /** @throws PlanChanged with nothing changed */
 export async function commitApproved(
@@ -115,11 +121,11 @@ export async function commitApproved(
 ): Promise<Written> {
   let written: Written = {};
   const note = { ...(edits.shadow !== undefined && { shadow: edits.shadow }), ...(comment && { comment }) };
-  const settings = { ...settingsFor(requester), note, ifPlan: approved.plan.plan_id };
+  const settings = { ...settingsFor(requester, approved.plan.harms), note, ifPlan: approved.plan.plan_id };
   const { version } = await new Transaction(client, edits, settings)
     .commit({
       verified(verdict) {
-        if (digestOf(verdict) !== digestOf(approved.verdict)) throw new PlanChanged();
+        if (digestOf(findingTexts(verdict)) !== digestOf(findingTexts(approved.verdict))) throw new PlanChanged();
       },
       approved(merged, impact) {
         written = { edits: merged, impact };

@@ -115,6 +115,7 @@ function useChange({ request: proposed, close }: Props) {
   const [plan, setPlan] = useState<PlanView>();
   const [notice, setNotice] = useState('');
   const [force, setForce] = useState(false);
+  const [override, setOverride] = useState<readonly string[]>([]);
   const [comment, setComment] = useState('');
   // The edit stays the previewed one, whatever changes later.
   const [version, setVersion] = useState<string>();
@@ -139,10 +140,11 @@ function useChange({ request: proposed, close }: Props) {
   };
   const apply = async (): Promise<string | undefined> => {
     if (isCommit(request) && draft.summary) draft.set({ ...draft.summary, isCommitting: true });
-    const done = await postChange<Applied>('apply', { request, digest: plan?.digest, force, comment });
+    const done = await postChange<Applied>('apply', { request, digest: plan?.digest, force, override, comment });
     if (!done.plan) return accepted(done);
     setPlan(done.plan);
     setForce(false);
+    setOverride([]);
     return `The cluster${request.kind === 'draft' ? ' or the draft' : ''} has changed since the preview. Review the updated impact.`;
   };
   const stage = async (): Promise<undefined> => {
@@ -154,12 +156,13 @@ function useChange({ request: proposed, close }: Props) {
     stage: () => send(() => stage().catch(orConflicts)),
     cancel: () => close(),
     toggleForce: () => setForce(!force),
+    setOverride,
   };
-  return { request, plan, notice, isBusy, force, setComment, actions };
+  return { request, plan, notice, isBusy, force, override, setComment, actions };
 }
 
 function Preview({ replace, ...props }: PreviewProps) {
-  const { request, plan, notice, isBusy, force, setComment, actions } = useChange(props);
+  const { request, plan, notice, isBusy, force, override, setComment, actions } = useChange(props);
   const isValid = plan !== undefined && plan.problem === undefined;
   return (
     <>
@@ -187,7 +190,14 @@ function Preview({ replace, ...props }: PreviewProps) {
           </label>
         </div>
       )}
-      <Choices request={request} plan={plan} isBusy={isBusy} isForced={force} actions={{ ...actions, replace }} />
+      <Choices
+        request={request}
+        plan={plan}
+        isBusy={isBusy}
+        isForced={force}
+        override={override}
+        actions={{ ...actions, replace }}
+      />
     </>
   );
 }

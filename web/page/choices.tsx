@@ -7,18 +7,21 @@ interface Props {
   readonly plan: PlanView | undefined;
   readonly isBusy: boolean;
   readonly isForced: boolean;
+  /** The codes of the accepted harms. */
+  readonly override: readonly string[];
   readonly actions: {
     apply(): void;
     stage(): void;
     cancel(): void;
     toggleForce(): void;
+    setOverride(codes: readonly string[]): void;
     /** Previews another request instead. */
     replace(request: ChangeRequest): void;
   };
 }
 
 /** The buttons below a preview. */
-export function Choices({ request, plan, isBusy, isForced, actions }: Props) {
+export function Choices({ request, plan, isBusy, isForced, override, actions }: Props) {
   const { summary } = useContext(Drafts);
   const isOperation = request.kind === 'operation' || plan?.isOperation === true;
   const isEdit = 'lines' in request && !isOperation && !isEmptyEdit(request);
@@ -30,8 +33,16 @@ export function Choices({ request, plan, isBusy, isForced, actions }: Props) {
   const mayApply = isPossible && !isAddition;
   const alternative = plan?.alternative;
   const kind = isAddition ? 'draft' : 'commands';
+  const harms = mayApply ? (plan.harms ?? []) : [];
+  const toggle = (code: string): void =>
+    actions.setOverride(override.includes(code) ? override.filter((each) => each !== code) : [...override, code]);
   return (
     <footer>
+      {harms.map((code) => (
+        <label key={code}>
+          <input type="checkbox" checked={override.includes(code)} onChange={() => toggle(code)} /> Override {code}
+        </label>
+      ))}
       {mayApply && plan.needsForce && (
         <label>
           <input type="checkbox" checked={isForced} onChange={actions.toggleForce} /> Apply despite the errors
@@ -58,8 +69,8 @@ export function Choices({ request, plan, isBusy, isForced, actions }: Props) {
       {mayApply && (
         <button
           type="button"
-          class={plan.interrupts || plan.needsForce ? 'danger' : 'primary'}
-          disabled={isBusy || (plan.needsForce && !isForced)}
+          class={plan.interrupts || plan.needsForce || plan.harms ? 'danger' : 'primary'}
+          disabled={isBusy || (plan.needsForce && !isForced) || harms.some((code) => !override.includes(code))}
           onClick={actions.apply}
         >
           {isBusy ? 'Applying …' : isCommit ? 'Commit' : 'Apply'}

@@ -69,6 +69,8 @@ export interface RunOptions {
   /** Stop after location constraints, without status. */
   readonly locationOnly?: boolean;
   readonly noCounts?: boolean;
+  /** Read the history of absent nodes even if fencing is disabled. */
+  readonly allHistories?: boolean;
   /**
    * Apply the rules by which metronome's transitions differ from Pacemaker's (docs/design/controller.md). A live
    * cluster always does. The default is whether a metronome DC has written the CIB.

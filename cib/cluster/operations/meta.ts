@@ -52,10 +52,16 @@ export function operationMeta(
   return meta;
 }
 
+const defaultOnFail = (resource: Resource): string | undefined =>
+  operationMeta(resource, undefined, 'start', 0, undefined).get('on-fail');
+
 const REJECTABLE = ['on-fail', 'interval-origin'];
 
 /** Resolves the settings of each enabled operation as its action would, which records those that the scheduler rejects. */
 export function checkOperationSettings(resource: Resource): void {
+  // Without fencing, this default suits no action.
+  const ofStart = resource.cluster.options.fencingEnabled ? undefined : defaultOnFail(resource);
+  if (ofStart?.toLowerCase() === 'fence') onFailOf(resource, 'start', 0, ofStart);
   for (const config of configuredOperations(resource)) {
     const { name, intervalMs, enabled, xml } = config;
     // A default cannot suit every action, so it is no mistake if one of them ignores it.

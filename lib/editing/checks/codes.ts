@@ -53,7 +53,10 @@ export const CODES = {
   ],
   'fence-target-missing': ['warning', 'A fence device cannot select its target, and the configuration gives it none.'],
   'fence-devices-disabled': ['warning', 'Every fence device is disabled, so a lost node blocks recovery.'],
-  'watchdog-unsafe': ['error', 'The watchdog timeout would shut nodes down, or leave them without fencing.'],
+  'watchdog-unsafe': [
+    'error',
+    'The watchdog timeout would shut nodes down, or leave them without fencing. Force does not accept this.',
+  ],
   'level-device-invalid': ['error', 'A fencing level names a resource that is not a fence device.'],
 
   // The target cluster
@@ -121,7 +124,10 @@ export const CODES = {
   ],
 
   // Constraints and groups
-  'node-unknown': ['warning', 'A constraint or fencing level names a node that does not exist.'],
+  'node-unknown': [
+    'warning',
+    "A constraint, fencing level or parameter names a node that does not exist. An error for a typo of a node's name in a ban, a host list or `initial_primary`.",
+  ],
   'pattern-invalid': ['error', "A location's resource pattern is not a valid regular expression."],
   'constraint-on-member': ['warning', 'A constraint names a member instead of its group, clone or bundle.'],
   'order-not-promotable': ['error', 'An order names the promotion of a resource that is not promotable.'],
@@ -146,12 +152,20 @@ export const CODES = {
     'error',
     'A change deletes or renames a resource that is unmanaged or in maintenance, and so stops it.',
   ],
-  'fences-node': ['error', 'A change would fence a member, or a node that was stopped cleanly.'],
+  'fences-node': [
+    'error',
+    'A change would fence a member, or a node that was stopped cleanly. Force does not accept this.',
+  ],
+  'second-copy': [
+    'error',
+    'A resource would start beside a copy that may still run, or the record of that copy would be erased. Force does not accept this.',
+  ],
+  'unit-enabled': ['error', 'A new resource is not cloned, and its systemd unit is enabled on this node.'],
   'move-banned': ['error', 'A resource is moved to a node from which a location bans it.'],
   'erases-running': ['error', 'A change erases the configuration while resources are running.'],
   'removes-online-node': [
     'error',
-    'A change deletes an UNCLEAN node, or an online one, which returns without its attributes. A warning if that has none.',
+    'A change deletes an online node, which returns without its attributes. A warning if that has none.',
   ],
   'copy-unfinished': ['error', 'An unfinished copy would be probed or stopped, which can stop the original.'],
   'acl-lockout': ['warning', 'After a change, ACLs no longer let its author read the CIB, or change the ACLs.'],

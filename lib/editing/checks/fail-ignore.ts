@@ -25,7 +25,6 @@ export function checkFailIgnore({ id, element }: ConfiguredObject): CheckFinding
     if (isFailIgnoreLimit(value)) return [];
     return {
       ...findingOn(id, 'value-invalid', `invalid value '${value}' for ${MAX_FAIL_IGNORE}`),
-      isOfOption: true,
       word: value,
       after: [MAX_FAIL_IGNORE],
       hint: 'expected a count such as 2',

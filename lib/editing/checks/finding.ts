@@ -31,8 +31,6 @@ export interface CheckFinding extends Culprit {
 
   /** It blocks a commit, regardless of its level and the check mode. */
   readonly serious?: boolean;
-  /** It is about the value of a cluster option or meta attribute. */
-  readonly isOfOption?: boolean;
   /** The resources involved. A later finding on a subset of them counts as the same problem. */
   readonly resources?: readonly string[];
   /** The constraints that cause it. */

@@ -26,8 +26,11 @@ export function withInheritedAsWarnings(findings: readonly CheckFinding[], scope
       ?.child('resources')
       ?.elements('bundle')
       .some(({ id }) => `${object}-`.startsWith(`${id}-`)) === true;
+  // Its constraints have no effect until a resource uses it.
+  const isUnusedTemplate = ({ code, word }: CheckFinding): boolean =>
+    code === 'constraint-ignored' && sectionIn(workspace.cib, 'resources')?.child('template', word ?? '') !== undefined;
   const isInherited = (found: CheckFinding): boolean =>
-    isRoleOfBundle(found) || (!isWhole && (isOldDefault(found) || losesFencing(found)));
+    isRoleOfBundle(found) || isUnusedTemplate(found) || (!isWhole && (isOldDefault(found) || losesFencing(found)));
   return findings.map((found) =>
     found.level === 'error' && isInherited(found) ? { ...asWarning(found), serious: false } : found,
   );

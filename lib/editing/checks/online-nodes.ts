@@ -1,5 +1,4 @@
 /** The DC recreates the entry of an online node at once, but without its attributes. That ends a standby, for example. */
-import { unfencedProblem } from '../../../cib/cluster/fence.js';
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { mayBe, sectionEntries, settingsOf } from '../../../cib/view/view.js';
@@ -23,12 +22,7 @@ export async function onlineNodeFindings({ workspace, client, now }: Scope): Pro
   if (deleted.length === 0) return [];
   const { currentState } = await import('../../waiting/state.js');
   const state = await currentState(client, now).catch(ignoreCibError);
-  return deleted.flatMap((entry) => {
-    const node = state?.cluster.nodesById.get(entry.id?.toLowerCase() ?? '');
-    if (node?.online) return findingOnNode(entry);
-    const problem = node && unfencedProblem(node);
-    return problem ? { ...finding('removes-online-node', problem), serious: true, object: entry.id } : [];
-  });
+  return deleted.filter(({ id = '' }) => state?.cluster.nodesById.get(id.toLowerCase())?.online).map(findingOnNode);
 }
 
 function findingOnNode(node: Element): CheckFinding {

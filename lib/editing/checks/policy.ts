@@ -1,8 +1,12 @@
-/** The gate: which findings refuse a change, by the kind of its writer. See docs/design/transaction.md. */
-import type { FindingCode } from './codes.js';
+/** The gate: which findings refuse a change, and what accepts them. See docs/design/transaction.md. */
+import { CibError } from '../../../cib/result/error.js';
+import { overridesIn } from '../../command/override.js';
+import { unknownIdText } from '../../command/suggest.js';
+import type { Environment } from '../../os/environment.js';
+import { CODES, type FindingCode } from './codes.js';
 import { asWarning, type CheckFinding } from './finding.js';
 
-export type WriterKind = 'commit' | 'command' | 'push' | 'tool' | 'routine' | 'file';
+export type WriterKind = 'commit' | 'command' | 'push' | 'routine' | 'file';
 
 const except =
   (...codes: FindingCode[]) =>
@@ -12,7 +16,7 @@ const except =
 /** pcs creates resources before there is a fence device, and a command does not wait long for metadata. */
 const SPARED_IN_COMMANDS: readonly FindingCode[] = ['fence-device-missing', 'agent-metadata-invalid'];
 
-/** `pcs -f` has judged these while the file was edited, perhaps with `--force`. */
+/** The program that has made the XML has judged these, perhaps with `--force`. */
 const OF_METADATA: readonly FindingCode[] = [
   'agent-missing',
   'parameter-missing',
@@ -21,21 +25,23 @@ const OF_METADATA: readonly FindingCode[] = [
   'operation-unknown',
 ];
 
-const FATAL: readonly FindingCode[] = ['watchdog-unsafe', 'fences-node', 'copy-unfinished', 'password-masked'];
-
 /** An edit of another setting can resolve these. A draft may pass through them, and its commit decides. */
 const OF_OTHER_SETTINGS: readonly FindingCode[] = [
   ...(['fencing-disabled', 'fence-device-missing', 'watchdog-unsafe', 'level-device-invalid'] as const),
   ...(['ordering-cycle', 'colocations-contradict', 'order-not-promotable', 'colocation-without-effect'] as const),
-  ...(['attribute-overridden', 'parameter-not-unique', 'move-banned'] as const),
+  ...(['attribute-overridden', 'parameter-not-unique', 'move-banned', 'node-unknown'] as const),
 ];
+
+const HARMS: readonly FindingCode[] = ['second-copy', 'fences-node', 'watchdog-unsafe'];
+
+/** Neither force nor an answer accepts a harm, only its override. */
+export const isHarm = ({ code }: Pick<CheckFinding, 'code'>): boolean => HARMS.includes(code);
 
 /** Whether an error refuses the writer's change. */
 const REFUSES: Readonly<Record<WriterKind, (error: CheckFinding) => boolean>> = {
   commit: () => true,
   command: except(...SPARED_IN_COMMANDS),
   push: except(...SPARED_IN_COMMANDS, ...OF_METADATA),
-  tool: ({ code, isOfOption }) => isOfOption === true || FATAL.includes(code),
   routine: ({ code }) => code === 'copy-unfinished',
   file: () => false,
 };
@@ -46,15 +52,33 @@ export interface GatePolicy {
   readonly strict: boolean;
   /** The change edits a shadow copy. */
   readonly isDraft?: boolean;
+  /** Has the overrides, and locates the local daemons if the CIB is live. */
+  readonly env: Environment;
+}
+
+export const isOverridden = (code: FindingCode, env: Environment): boolean => overridesIn(env).includes(code);
+
+/** @throws CibError `EINVAL` if an override names no finding */
+export function checkOverrides(env: Environment): void {
+  const unknown = overridesIn(env).find((code) => !Object.hasOwn(CODES, code));
+  if (unknown !== undefined)
+    throw new CibError('EINVAL', `--override: ${unknownIdText(['finding'], unknown, Object.keys(CODES))}`);
 }
 
 /** Whether a finding refuses a change that is not forced. */
-export const blocks = (found: CheckFinding, { writer, strict }: GatePolicy): boolean =>
-  (found.serious === true || (strict && found.level === 'error')) && REFUSES[writer](found);
+export const blocks = (found: CheckFinding, { writer, strict, env }: GatePolicy): boolean =>
+  (found.serious === true || (strict && found.level === 'error')) &&
+  REFUSES[writer](found) &&
+  !isOverridden(found.code, env);
+
+/** The refusals that stand. */
+export const standing = <Found extends CheckFinding>(refusals: readonly Found[], isForced = false): readonly Found[] =>
+  isForced ? refusals.filter(isHarm) : refusals;
 
 /** In the relaxed mode, an error that does not block is a warning. As in crmsh, those about agents keep their level. */
-export function atPolicyLevel(found: CheckFinding, { strict, isDraft }: GatePolicy): CheckFinding {
-  if (isDraft && OF_OTHER_SETTINGS.includes(found.code)) return { ...asWarning(found), serious: false };
+export function atPolicyLevel(found: CheckFinding, { strict, isDraft, env }: GatePolicy): CheckFinding {
+  if (isOverridden(found.code, env) || (isDraft && OF_OTHER_SETTINGS.includes(found.code)))
+    return found.level === 'note' ? found : { ...asWarning(found), serious: false };
   const isOfAgent = found.code === 'agent-metadata-invalid' || OF_METADATA.includes(found.code);
   return strict || found.serious || found.level !== 'error' || isOfAgent ? found : asWarning(found);
 }

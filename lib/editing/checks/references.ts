@@ -11,6 +11,7 @@ import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
 import type { FindingCode } from './codes.js';
 import { type CheckFinding, didYouMean, finding, findingOn } from './finding.js';
+import { resemblance } from './node-names.js';
 import type { ObjectScope } from './scope.js';
 
 /** Report references to missing objects, or to objects of the wrong kind. */
@@ -20,7 +21,7 @@ export function checkReferences({ id, element }: ConfiguredObject, scope: Object
   if (element.name === 'tag') return checkTag(workspace, id, element);
   if (!isConstraint(element)) return [];
   return [
-    ...(element.name === 'rsc_location' ? checkLocation(workspace, id, element) : []),
+    ...(element.name === 'rsc_location' ? checkLocation(scope, id, element) : []),
     ...(element.name === 'rsc_order' ? checkPromotion(workspace, id, element) : []),
     ...resourcesOf(element).flatMap((resource) => checkSubject(workspace, id, element, resource)),
   ];
@@ -100,11 +101,14 @@ function isBundleNode(workspace: Workspace, name: string): boolean {
   return engine !== undefined && Number(number) < replicaCount(engine);
 }
 
-function checkLocation(workspace: Workspace, id: string, location: Element): CheckFinding[] {
+function checkLocation(scope: ObjectScope, id: string, location: Element): CheckFinding[] {
+  const { workspace } = scope;
+  const isBan = location.some((part) => part.get('score')?.startsWith('-') === true);
   const findings: CheckFinding[] = [];
   const checkNode = (node: string | undefined) => {
-    if (node && !workspace.isNode(node) && !isBundleNode(workspace, node))
-      findings.push({ ...missing(id, 'referenced node', node, workspace.allNodes), code: 'node-unknown' });
+    if (!node || workspace.isNode(node) || isBundleNode(workspace, node)) return;
+    const level = isBan && resemblance(node, scope)?.isTypo ? 'error' : 'warning';
+    findings.push({ ...missing(id, 'referenced node', node, workspace.allNodes), code: 'node-unknown', level });
   };
   checkNode(location.get('node'));
   const pattern = location.get('rsc-pattern');

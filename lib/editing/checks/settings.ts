@@ -4,8 +4,6 @@ import type { Environment } from '../../os/environment.js';
 import type { GatePolicy, WriterKind } from './policy.js';
 
 export interface CheckSettings extends GatePolicy {
-  /** Locates the local daemons, if the CIB is live. */
-  readonly env: Environment;
   readonly agents: AgentCatalog;
   /**
    * When to check against agent metadata: on every change, or only in `verify`. `never` skips all checks of objects.

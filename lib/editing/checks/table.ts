@@ -6,13 +6,15 @@ import { adviceNotes } from './advice.js';
 import { checkAgent, concernsAgent } from './agents.js';
 import { checkAliases, deprecatedNames } from './aliases.js';
 import { checkDurations, checkNames } from './attributes.js';
+import { bannedMoves } from './banned-moves.js';
 import { type ObjectCheck, readsAgents, runObjectChecks } from './check.js';
 import { identityFindings } from './cluster-identity.js';
-import { consequenceFindings } from './consequences.js';
 import { checkContradiction } from './contradictions.js';
+import { enabledUnits } from './enabled-units.js';
 import { checkFailIgnore } from './fail-ignore.js';
 import { disabledFencing, missingTargets } from './fencing.js';
 import { type CheckFinding, finding } from './finding.js';
+import { harmFindings } from './harms/change.js';
 import { healthFindings } from './health.js';
 import { heuristicsFindings } from './heuristics.js';
 import { checkColocatedRoles, checkLoneSet } from './idle-constraints.js';
@@ -22,6 +24,7 @@ import { lockoutFindings } from './lockout.js';
 import { maskedPasswords } from './masked-passwords.js';
 import { checkMisplaced } from './misplaced.js';
 import { replacedSecrets, secretFindings } from './missing-secrets.js';
+import { checkNodeParameters } from './node-names.js';
 import { onlineNodeFindings } from './online-nodes.js';
 import { checkOverriddenRules, hasKnownPrecedence, overriddenRules } from './overridden.js';
 import { checkPermissions } from './permissions.js';
@@ -73,6 +76,7 @@ const OBJECT_CHECKS: readonly ObjectCheck[] = [
   { run: checkGroupedRemotes },
   { run: checkPermissions, elements: ['acl_role'] },
   { run: checkReferences, when: ({ isLocal }) => !isLocal },
+  { run: checkNodeParameters, elements: ['primitive', 'template'], when: ({ isLocal }) => !isLocal },
   { run: checkOrderedActions, elements: ['rsc_order'], when: ({ isLocal }) => !isLocal },
   { run: checkColocatedRoles, elements: ['rsc_colocation'], when: ({ isLocal }) => !isLocal },
   { run: checkContradiction, elements: ['rsc_colocation'], when: ({ isLocal }) => !isLocal },
@@ -91,6 +95,13 @@ const needsAgents = (scope: Scope): boolean =>
   readsAgents(scope) && (reviewsObjects(scope.settings) || scope.changes.some(concernsAgent));
 const withoutAgents = (scope: Scope): Scope => ({ ...scope, settings: { ...scope.settings, frequency: 'on-verify' } });
 
+/** A check of the whole edits against the present status. */
+const onStatus = (run: (scope: Scope, edits: Edits) => Promise<CheckFinding[]>): Check => ({
+  run: (scope) => run(scope, scope.edits),
+  isConcerned: async (scope, whole) => (await run(scope, whole)).length > 0,
+  when: ({ schema }) => schema !== 'refused',
+});
+
 export const CHECKS: readonly Check[] = [
   {
     run: () => [finding('schema-unknown', 'cannot validate the CIB: validate-with is not a known schema')],
@@ -99,7 +110,7 @@ export const CHECKS: readonly Check[] = [
   {
     async run(scope) {
       const found = await schedulerFindings(scope.workspace.cib, scope.now.getTime());
-      return withOptionTypos(withInheritedAsWarnings(found, scope), scope);
+      return withOptionTypos(withInheritedAsWarnings(found, scope));
     },
     when: ({ schema }) => schema === 'valid',
     existing: 'omit',
@@ -121,6 +132,7 @@ export const CHECKS: readonly Check[] = [
   },
   { run: identityFindings },
   { run: onlineNodeFindings },
+  { run: enabledUnits },
   { run: lockoutFindings },
   {
     run: ({ workspace }) => unfinishedFindings(workspace),
@@ -143,11 +155,8 @@ export const CHECKS: readonly Check[] = [
   {
     run: ({ workspace, client, now, settings }) => removalFindings(client, workspace, now, settings.refusesRunning),
   },
-  {
-    run: ({ workspace, client, now }) => consequenceFindings(client, workspace, now),
-    isConcerned: async ({ client, now }, whole) => (await consequenceFindings(client, whole, now)).length > 0,
-    when: ({ schema }) => schema === 'valid',
-  },
+  onStatus(({ client, settings, now }, edits) => harmFindings(client, edits, settings.env, now)),
+  onStatus(({ client, now }, edits) => bannedMoves(client, edits, now)),
   {
     run: ({ workspace, client, now }) => stallFindings(client, workspace, now),
     // The plan of a change reports this.

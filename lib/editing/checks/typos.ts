@@ -48,15 +48,9 @@ export function unreportedTypos({ objects, reported }: Scope): Typo[] {
   return objects.flatMap(checkTypos).filter(({ word }) => !words.has(word));
 }
 
-/** Marks the scheduler's errors that stand for a typo in the value of an option. */
-export function withOptionTypos(findings: readonly CheckFinding[], { objects }: Scope): readonly CheckFinding[] {
-  if (!findings.some(isRejection)) return findings;
-  const words = new Set(objects.flatMap(checkTypos).flatMap(({ isOfOption, word }) => (isOfOption ? word : [])));
-  return findings.map((each) => {
-    if (!isRejection(each)) return each;
-    return ofClusterOption(each) ?? (words.has(each.word ?? '') ? { ...each, isOfOption: true } : each);
-  });
-}
+/** Rewords the scheduler's errors that stand for a typo in the value of a cluster option. */
+export const withOptionTypos = (findings: readonly CheckFinding[]): CheckFinding[] =>
+  findings.map((each) => (isRejection(each) && ofClusterOption(each)) || each);
 
 /** The scheduler says that it uses the default, which is not true of a refused change. */
 function ofClusterOption(found: CheckFinding): CheckFinding | undefined {
@@ -66,7 +60,7 @@ function ofClusterOption(found: CheckFinding): CheckFinding | undefined {
   const hint = correction(option, word) ?? (option.values && `expected one of ${option.values.join(', ')}`);
   const text = `invalid value '${word}' for cluster option ${option.name}`;
   // Scripts write an empty value to get the default.
-  return { ...found, text, hint, isOfOption: word !== '' };
+  return word === '' ? { ...asWarning(found), text, hint, serious: false } : { ...found, text, hint };
 }
 
 /** Leaves out the scheduler's findings that repeat a typo. */
@@ -92,9 +86,10 @@ function checkPair(subject: string, pair: Element): Typo[] {
   if (option) {
     const hint = correction(option, value);
     const advice = hint && { hint, replacement: nearestValue(option, value) };
-    const isOfOption = set.name === 'cluster_property_set' || set.name === 'meta_attributes';
-    const found = { ...findingOn(subject, 'value-invalid', `invalid value '${value}' for ${name}`), isOfOption };
-    return typo(found, value, advice || undefined, name);
+    const found = findingOn(subject, 'value-invalid', `invalid value '${value}' for ${name}`);
+    // The cluster reads the integer part of a score.
+    const isRead = option.type === 'score' && /^\s*[+-]?\d+\.\d*$/.test(value);
+    return typo(isRead ? asWarning(found) : found, value, advice || undefined, name);
   }
   // Defaults may have any name, so only a near miss is reported.
   const names = set.parent?.name === 'rsc_defaults' ? options.map((each) => each.name) : [];

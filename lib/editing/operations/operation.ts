@@ -29,7 +29,7 @@ export interface Remark {
   readonly xml?: readonly Element[];
 }
 
-export interface OperationEdits extends Pick<Edits, 'cib' | 'erased' | 'restarted'> {
+export interface OperationEdits extends Pick<Edits, 'cib' | 'erased' | 'restarted' | 'writtenStatus'> {
   /**
    * Makes the change by small requests, or through other daemons. By default, the edits are written as one patch.
    * @param wasPlanned a reviewer or a safeguard has seen the plan

@@ -1,7 +1,7 @@
 import { withoutStaleHolds } from '../../../cib/merge/holds.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { validateMerge } from '../checks/schema.js';
@@ -55,7 +55,10 @@ export async function replacementBy(shadow: Shadow, client: CibClient, isWhole =
     ? { operation: 'replace', input: cib }
     : { operation: 'replace', section: 'configuration', input: cib.child('configuration') };
   return {
-    edits: replacing(current, cib),
+    edits: {
+      ...replacing(current, cib),
+      ...(isWhole && { writtenStatus: cib.child('status') ?? new Element('status') }),
+    },
     direct: {
       version,
       hasDryRun: true,

@@ -4,7 +4,7 @@ import type { Request, Version } from '../../../cib/operations/request.js';
 import { diff } from '../../../cib/patch/diff.js';
 import { writePatchset } from '../../../cib/patch/patchset.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
-import { type Element, equal } from '../../../cib/xml/element.js';
+import { Element, equal } from '../../../cib/xml/element.js';
 import type { CibClient, Reply } from '../../clients/cib/client.js';
 import { fileEnvironment } from '../../clients/cib/file-environment.js';
 import type { PreviewClient } from '../../clients/cib/preview.js';
@@ -59,13 +59,13 @@ export async function changeBy(
   const { output: base, version } = read ?? (await client.call({ operation: 'query' }));
   if (!base) throw new CibError('ENXIO', 'No CIB!');
   remarks.length = 0;
-  const { cib, erased = [], restarted = [], send } = await operation(base, remarks);
+  const { cib, erased = [], restarted = [], send, writtenStatus } = await operation(base, remarks);
   const before = base.child('status');
   const after = cib.child('status');
   const hasStatus =
     erased.length + restarted.length > 0 || (before !== after && !(before && after && equal(before, after)));
   const again = () => changeBy(client, operation, remarks);
-  return { edits: { base, cib, erased, restarted, hasStatus }, direct: { version, send, again } };
+  return { edits: { base, cib, erased, restarted, hasStatus, writtenStatus }, direct: { version, send, again } };
 }
 
 /**
@@ -84,7 +84,8 @@ export const byRequest =
     // A whole CIB brings its own status, which is no change of the cluster's.
     const isWhole = request.operation === 'replace' && request.section === undefined && request.xpath === undefined;
     const cib = isWhole ? withStatus(copy.root, base.child('status')) : copy.root;
-    return { cib: isDone ? cib : base, send: (client) => client.call(request) };
+    const writtenStatus = isWhole && isDone ? (copy.root.child('status') ?? new Element('status')) : undefined;
+    return { cib: isDone ? cib : base, writtenStatus, send: (client) => client.call(request) };
   };
 
 /** Performing a request can move its input into the CIB. */

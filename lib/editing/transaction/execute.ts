@@ -10,6 +10,7 @@ import type { CibClient } from '../../clients/cib/client.js';
 import { withCall } from '../../clients/cib/forced.js';
 import { refuseDuringTrial } from '../../clients/cib/other-trial.js';
 import { retrying } from '../../clients/cib/retry.js';
+import { isOverridden } from '../checks/policy.js';
 import { checkPreconditions } from '../plan/preconditions.js';
 import { writeEdits } from '../workspace/change.js';
 import { type Current, readCurrent } from '../workspace/current.js';
@@ -18,7 +19,7 @@ import { writeOver } from '../workspace/write.js';
 import type { Change, DirectChange } from './change.js';
 import { discardWarnings, Reconciler } from './conflicts.js';
 import { Forecaster } from './forecast.js';
-import { needsStop, OrderedRemoval } from './removal.js';
+import { needsStop, OrderedRemoval, type RemovalPolicy } from './removal.js';
 import { Review, type Reviewer } from './review.js';
 import type { TransactionSettings } from './settings.js';
 
@@ -36,7 +37,7 @@ export class Execution {
     reviewer: Reviewer,
     private readonly isPlan: boolean,
   ) {
-    this.review = new Review(client, new Forecaster(client, change, settings), settings, reviewer);
+    this.review = new Review(client, new Forecaster(client, change, settings), settings, reviewer, isPlan);
   }
 
   /**
@@ -104,7 +105,7 @@ export class Execution {
   /** What is written is exactly what was reviewed: if the configuration changes in between, all steps run again. */
   private mergeAndWrite(edits: Edits): Promise<Version | undefined> {
     const { client, settings, review, isPlan } = this;
-    const removal = settings.removal && new OrderedRemoval(client, edits, settings.removal);
+    const removal = settings.removal && new OrderedRemoval(client, edits, removalOf(settings, settings.removal));
     const reconciler = new Reconciler(client, removal?.edits ?? edits, settings);
     const prepare = async (current: Current): Promise<Write> => {
       checkPreconditions(settings, current);
@@ -132,6 +133,9 @@ export class Execution {
     return removal ? removal.during(attempt) : attempt();
   }
 }
+
+const removalOf = ({ env = {} }: TransactionSettings, policy: RemovalPolicy): RemovalPolicy =>
+  isOverridden('removes-blocked', env) ? { ...policy, force: true } : policy;
 
 const isUsable = ({ cib }: Edits): boolean => cib.child('configuration') !== undefined;
 

@@ -10,7 +10,7 @@ import { emptyPlan, objectionTo } from '../plan/safeguards.js';
 import type { Edits } from '../workspace/merge.js';
 import type { Change } from './change.js';
 import { Execution } from './execute.js';
-import { NO_FINDINGS, verificationFailed } from './findings.js';
+import { isRefused, NO_FINDINGS, verificationFailed } from './findings.js';
 import { Forecaster } from './forecast.js';
 import type { Reviewer } from './review.js';
 import type { TransactionSettings } from './settings.js';
@@ -25,11 +25,10 @@ interface Attempt {
 
 async function attempt(client: CibClient, change: Change, settings: TransactionSettings): Promise<Attempt> {
   const seen: Attempt = { verdict: NO_FINDINGS };
-  const byFindings = verificationFailed();
-  const refuse = (error: CibError): void => {
+  const refuse = (error: CibError, isByFindings = false): void => {
     const { code, located, details } = error;
     // The commit would end at the first refusal.
-    seen.refusal ??= { code, message: located, details, isByFindings: error === byFindings };
+    seen.refusal ??= { code, message: located, details, isByFindings };
   };
   const recorder: Reviewer = {
     merged({ edits }) {
@@ -37,11 +36,10 @@ async function attempt(client: CibClient, change: Change, settings: TransactionS
     },
     verified(verdict) {
       seen.verdict = verdict;
+      const isInvalid = verdict.violations.length > 0;
+      if (isInvalid || isRefused(verdict, settings.acceptsErrors)) refuse(verificationFailed(verdict), true);
       // The scheduler needs a valid configuration, and no CIB manager accepts another.
-      if (verdict.violations.length > 0) throw byFindings;
-      if (!verdict.accepted && !settings.acceptsErrors) refuse(byFindings);
-      // Go on, to show what a forced commit would do.
-      return true;
+      if (isInvalid) throw verificationFailed(verdict);
     },
     planned(impact) {
       seen.impact = impact;

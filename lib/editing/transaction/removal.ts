@@ -19,6 +19,8 @@ export interface RemovalPolicy {
   readonly waiter: Waiter;
   /** Write the change even if a resource does not stop. */
   readonly force?: boolean;
+  /** The user's `--force` means something else. */
+  readonly lacksForce?: boolean;
   /** Stop the removed resources even with `stop-removed-resources=false`. */
   readonly leavesNoOrphan?: boolean;
   /** Interrupt no resource that remains. A removed one that cannot stop without that is left to stop as an orphan. */
@@ -189,6 +191,7 @@ export class OrderedRemoval {
 
   private throwUnlessForced(ids: readonly string[], problem: string): void {
     if (ids.length === 0 || this.policy.force) return;
-    throw new CibError('EBUSY', `${ids.join(', ')} ${problem}; the configuration is unchanged (force overrides this)`);
+    const advice = this.policy.lacksForce ? '--override removes-blocked accepts this' : 'force overrides this';
+    throw new CibError('EBUSY', `${ids.join(', ')} ${problem}; the configuration is unchanged (${advice})`);
   }
 }

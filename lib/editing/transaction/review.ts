@@ -12,7 +12,7 @@ import type { Forecast } from '../plan/safeguards.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
 import { discardWarnings } from './conflicts.js';
-import { verdictOn, verificationFailed } from './findings.js';
+import { isRefused, verdictOn, verificationFailed } from './findings.js';
 import type { Forecaster } from './forecast.js';
 import type { TransactionSettings } from './settings.js';
 
@@ -32,7 +32,7 @@ export interface Reviewer {
   merged?: ((merged: MergedEdits) => Promise<void> | void) | undefined;
   /**
    * Called if there are findings.
-   * @returns true to commit although they refuse the change
+   * @returns true to commit although they refuse the change, unless one is a harm
    */
   verified?(verdict: Verification): Promise<unknown> | unknown;
   /**
@@ -63,6 +63,8 @@ export class Review {
     private readonly forecaster: Forecaster,
     private readonly settings: TransactionSettings,
     private readonly reviewer: Reviewer,
+    /** A plan goes on after a refusal, to show what the change would do. */
+    private readonly isPlan: boolean,
   ) {
     this.isGuarded = settings.ifPlan !== undefined || settings.noInterrupt === true;
     this.plans = this.isGuarded || reviewer.planned !== undefined;
@@ -114,8 +116,8 @@ export class Review {
     const findings = [...discarded.map((text) => finding('discarded-edit', text)), ...found.findings];
     const verdict = { ...found, findings };
     if (!this.isNew([...verdict.violations, ...findings].map(({ text }) => text))) return verdict;
-    const isOverridden = (await reviewer.verified?.(verdict)) === true;
-    if (!verdict.accepted && !settings.acceptsErrors && !isOverridden) throw verificationFailed();
+    const isAnswered = (await reviewer.verified?.(verdict)) === true;
+    if (!this.isPlan && isRefused(verdict, isAnswered || settings.acceptsErrors)) throw verificationFailed(verdict);
     return verdict;
   }
 

@@ -25,7 +25,7 @@ export interface TransactionSettings extends ConflictPolicy, Safeguards {
   readonly rulesAt?: number | undefined;
   /** With `none`, only the CIB manager checks the change. `test/tidy.test.ts` lists who may choose that. */
   readonly checks: CheckSettings | 'none';
-  /** Findings never refuse the change. */
+  /** The change is forced, so only harms refuse it. */
   readonly acceptsErrors?: boolean | undefined;
   /** Without it, running resources that the change removes are not stopped first. */
   readonly removal?: RemovalPolicy | undefined;

@@ -25,6 +25,10 @@ export interface Edits {
   readonly stops?: Stops | undefined;
   /** They change the status too, which both CIBs have. */
   readonly hasStatus?: boolean;
+  /** The status before and after, if they change it and the CIBs lack it. */
+  readonly statuses?: readonly [before: Element | undefined, after: Element | undefined] | undefined;
+  /** The status of a whole CIB that replaces the cluster's. */
+  readonly writtenStatus?: Element | undefined;
   /** `cib` has the status after their probes. */
   readonly erased?: readonly ErasedHistory[];
   /** The resources that are stopped and started again. */

@@ -7,7 +7,7 @@ import { parseDocument, parseLeniently } from '../../corosync/document.js';
 import type { Step } from '../driver.js';
 import { isUnreachable, onEach } from '../fanout.js';
 import type { HostEngine } from '../hosts.js';
-import { resourcesLeftRunning } from '../left-running.js';
+import { checkLeftRunning } from '../left-running.js';
 import { namesIn } from '../members.js';
 import { wipesNodes } from '../protection/effects.js';
 import { lossByStopping, refuseLoss, UnknownVotes, viewOf, viewsOf } from '../quorum.js';
@@ -46,7 +46,7 @@ export async function removalSteps(engine: HostEngine, removal: NodeRemoval): Pr
     );
   for (const node of leaving) await checkSameCluster(engine, node, removal.configuration);
   if (!engine.isForced) refuseLoss(engine, await lossByStopping(engine, leaving));
-  if (!engine.isForced && remaining.length > 0) await checkResourcesStop(engine, leaving, [...remaining, ...leaving]);
+  if (remaining.length > 0) await checkResourcesStop(engine, leaving, [...remaining, ...leaving]);
   if (remaining.length === 1) await checkLastNode(engine, remaining[0] as string);
   const destroy = (node: string): Step => ({
     name: 'destroy',
@@ -109,8 +109,9 @@ export async function checkResourcesStop(
 ): Promise<void> {
   if (leaving.length === 0) return;
   const { cib } = await currentCib(engine, await nodesRunning(engine, sources, 'pacemaker'));
-  const found = cib && resourcesLeftRunning(unpack(cib.clone(), { now: engine.context.now().getTime() }), leaving);
-  if (found) refuseUnlessForced(engine, found.problem, found.remedy);
+  const { now, env, gateEnv = env } = engine.context;
+  const warning = cib && checkLeftRunning(unpack(cib.clone(), { now: now().getTime() }), leaving, gateEnv);
+  if (warning) engine.warn(warning);
 }
 
 /** Until the reload, the remaining node of a pair has only the quorum of `two_node`, which sbd distrusts. */

@@ -7,6 +7,7 @@ import { isRemoteNode } from '../../../cib/cluster/model/relations.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import { requireCapability } from '../../clients/cib/capabilities.js';
+import { overridesIn } from '../../command/override.js';
 import { parseDocument, type Section, valueIn, writeDocument } from '../../corosync/document.js';
 import { deleteNode } from '../../editing/workspace.js';
 import { nodeSections } from '../../hosts/corosync/edit.js';
@@ -122,7 +123,8 @@ async function findTargets(setup: Setup, root: Section, names: readonly string[]
 
 async function forget(setup: Setup, node: string, via: string): Promise<void> {
   const { context } = setup;
-  await runOrThrow(setup, via, ['crm_node', '--force', '--remove', node]);
+  const overrides = overridesIn(context.gateEnv ?? context.env).flatMap((code) => ['--override', code]);
+  await runOrThrow(setup, via, ['crm_node', '--force', '--remove', node, ...overrides]);
   if (via === context.host) await deleteNode(await context.cib(), node);
 }
 

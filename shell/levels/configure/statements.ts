@@ -11,6 +11,7 @@ import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../.
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { checkExpansion, substituteAttributes, type Variables } from '../../grammar/variables.js';
 import type { Session } from '../../session.js';
+import { forgottenValuesOf } from '../../source/unreplaced.js';
 import { lostBackslashesOf, misjoinsOf } from '../../syntax/continuations.js';
 import { typographicQuotesOf } from '../../syntax/quotes.js';
 import { readTexts, type SourceText } from '../../syntax/read.js';
@@ -38,7 +39,12 @@ function checkPunctuation(session: Session, sources: readonly (Source & SourceTe
   const mistakes: CibError[] = [];
   for (const source of sources.filter(({ xml }) => !xml)) {
     for (const { located } of lostBackslashesOf(source, 'warning')) session.say('warning', located);
-    for (const error of [...lostBackslashesOf(source, 'error'), ...typographicQuotesOf(source)]) mistakes.push(error);
+    for (const error of [
+      ...lostBackslashesOf(source, 'error'),
+      ...typographicQuotesOf(source),
+      ...forgottenValuesOf(source),
+    ])
+      mistakes.push(error);
     for (const { code, error } of misjoinsOf(source)) {
       if (code === 'words-merged') mistakes.push(error);
       else if (source.replaces) harmful.push(error);

@@ -1,7 +1,9 @@
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import { clusterOptions, overridesOf, plainPairs, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { define, isImplied } from '../../../lib/editing/edits.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, maybe, number, object, oneOf, text, type ValueOf } from '../../../lib/shape/shape.js';
@@ -80,7 +82,7 @@ const ACTIONS = [
 ] as const;
 
 /** Actions that run only on this node, even with `ssh`, to avoid creating a second active instance. */
-const LOCAL_ACTIONS = new Set(['start', 'promote', 'demote', 'recover', 'meta-data']);
+const LOCAL_ACTIONS = new Set(['start', 'promote', 'demote', 'recover', 'migrate_from', 'meta-data']);
 /** Actions that do not need the resource to be running on this node. */
 const STATELESS_ACTIONS = new Set(['start', 'monitor', 'meta-data', 'validate-all']);
 
@@ -101,34 +103,23 @@ async function checkInMaintenance(session: Session, cib: Element, id: string): P
   throw new CibError('EPERM', `${id} is in maintenance mode only in the shadow copy, not in the cluster`);
 }
 
-/** Where the live cluster last saw a resource. Undefined for a copy of the CIB, and with --force. */
-async function liveState(session: Session, id: string): Promise<{ nodes: string[]; instances: number } | undefined> {
-  const client = await session.cib();
-  if (client.backend !== 'live' || session.options.force) return undefined;
-  const { activeNodes, currentState } = await import('../../../lib/waiting/waiting.js');
-  const { instancesNamed } = await import('../../../lib/services/presence.js');
-  const { cluster } = await currentState(client, session.now());
-  return { nodes: activeNodes(cluster, id), instances: instancesNamed(cluster, id).length };
-}
-
 async function checkRunsHere(session: Session, id: string): Promise<void> {
-  const state = await liveState(session, id);
+  const client = await session.cib();
+  if (client.backend !== 'live' || session.options.force) return;
+  const { activeNodes, currentState } = await import('../../../lib/waiting/waiting.js');
   const localNode = await nodeName(session);
-  if (state && !state.nodes.includes(localNode))
+  if (!activeNodes((await currentState(client, session.now())).cluster, id).includes(localNode))
     throw new CibError('EINVAL', `Resource ${id} must be running on this node (${localNode})`);
 }
 
-/** A script only gets a warning: in maintenance mode, the cluster does not notice a resource that was stopped by hand. */
-async function confirmStart(session: Session, id: string): Promise<boolean> {
-  const state = await liveState(session, id);
-  const localNode = await nodeName(session);
-  const others = state?.instances === 1 ? state.nodes.filter((node) => node !== localNode) : [];
-  if (others.length === 0) return true;
-  session.say(
-    'warning',
-    `${id} was last seen running on ${others.join(', ')}; unless it has stopped, it will run twice`,
-  );
-  return !session.canAsk || session.ask(`Start ${id} on ${localNode}?`);
+/** The action is real, so the cluster's state decides, also if a shadow copy is in use. */
+async function refuseSecondCopy(session: Session, id: string, action: string): Promise<void> {
+  const { currentState } = await import('../../../lib/waiting/waiting.js');
+  const { refuseManualHarms } = await import('../../../lib/editing/checks.js');
+  const read = (client: CibClient) => currentState(client, session.now());
+  const { cluster } = await (session.env['CIB_shadow'] ? withCluster(session, read) : read(await session.cib()));
+  const primitive = primitivesOf(cluster).find(({ xml }) => xml.id === id);
+  if (primitive) await refuseManualHarms(primitive, await nodeName(session), action, session.gateEnv);
 }
 
 export type ActionRun = ValueOf<typeof ACTION_RUN>;
@@ -145,8 +136,8 @@ const ACTION = command({
   help:
     'The resource or the cluster must be in maintenance mode. The action runs on this node, where the resource ' +
     'must be running for anything but start, monitor, meta-data and validate-all. With `ssh` it runs on all nodes, ' +
-    'except for start, promote, demote, recover and meta-data. A monitor fails on a node where the resource is ' +
-    'not running. A start warns if the cluster last saw the resource on another node.',
+    'except for start, promote, demote, recover, migrate_from and meta-data. A monitor fails on a node where the resource is ' +
+    'not running. A start or promotion is refused if the cluster last saw that on another node.',
   examples: ['action vip monitor', 'action vip validate-all'],
   effect: 'acts',
   grammar: sequence({ name: resource, action: choice(...ACTIONS), ssh: optional(choice('ssh')) }),
@@ -166,7 +157,7 @@ const ACTION = command({
       return runAction(found.element, action, session, members.map(({ element }) => element.get('uname') ?? '').sort());
     }
     if (ssh === undefined && !STATELESS_ACTIONS.has(action)) await checkRunsHere(session, id);
-    if (action === 'start' && !(await confirmStart(session, id))) return { failed: true, reason: 'refused' };
+    await refuseSecondCopy(session, id, action);
     return runAction(found.element, action, session);
   },
 });

@@ -37,6 +37,7 @@ export async function clean(session: Session, request: CleanupRequest): Promise<
     daemons: session.daemons('crm_resource'),
     shadow: session.env['CIB_shadow'],
   };
+  const confirmsStop = (await import('../../../lib/editing/checks.js')).isOverridden('second-copy', session.gateEnv);
   const operation: Operation = async (cib, remarks) => {
     const state = await stateIn(cib, client, session.now());
     const node = request.node === undefined ? undefined : nodeNamedIn(state.cluster, request.node);
@@ -44,7 +45,7 @@ export async function clean(session: Session, request: CleanupRequest): Promise<
     const resources = ids.length > 0 ? new Map(named) : undefined;
     return cleanup(
       state,
-      { resources, node, force, confirmsStop: force, failures: isRefresh ? undefined : {} },
+      { resources, node, force, confirmsStop, failures: isRefresh ? undefined : {} },
       target,
       remarks,
     );
@@ -74,7 +75,7 @@ const cleanupCommand = (
 
 export const CLEANUP = cleanupCommand('cleanup', {
   summary: 'Clean up the failures of resources',
-  help: 'Clears the operation history on the nodes where the resource failed, and probes it there again. For a member of a group or clone, it cleans up all members, unless you add `force`. With `force`, you also confirm that a resource has stopped where it is blocked because its agent cannot probe it. Defaults to all resources.',
+  help: 'Clears the operation history on the nodes where the resource failed, and probes it there again. For a member of a group or clone, it cleans up all members, unless you add `force`. With `--override second-copy`, you confirm that a resource has stopped where it is blocked because its agent cannot probe it. Defaults to all resources.',
   examples: ['cleanup', 'cleanup vip', 'cleanup vip alpha'],
   skill: 'administrator',
 });
@@ -82,6 +83,6 @@ export const CLEANUP = cleanupCommand('cleanup', {
 export const REFRESH = cleanupCommand('refresh', {
   aliases: ['reprobe'],
   summary: 'Refresh the state of resources by probing them again',
-  help: 'Clears the operation history, whether or not the resource failed. With `force`, refreshes only the named member of a group or clone. It is refused on a lost node until that node is fenced.',
+  help: 'Clears the operation history, whether or not the resource failed. With `force`, refreshes only the named member of a group or clone. It is refused on an absent node where the resource may still run.',
   examples: ['refresh', 'refresh vip alpha'],
 });

@@ -3,7 +3,7 @@ import { REMOTE_NODE, type Target } from '../cases/case.js';
 import { constraintsIn } from '../cases/edits.js';
 import { valuesIn } from '../cases/names.js';
 import { factsOf } from '../oracles/facts.js';
-import { awaitsFencing, isRefused } from '../oracles/fairness.js';
+import { isRefused } from '../oracles/fairness.js';
 import { wasUp } from '../oracles/goals.js';
 import type { Run } from '../play/play.js';
 import {
@@ -112,7 +112,7 @@ export const DIFFERENCES: readonly Entry[] = [
       (run) =>
         does(run, 'delete') &&
         goesBy(run, 'tool', 'cibadmin') &&
-        (failsWith(run, /does not conform/) || namesDeletedNode(run)),
+        (failsWith(run, /does not conform|No resource found for/) || namesDeletedNode(run)),
     ),
     witness: witness({ kind: 'delete', target: 'db' }, 'tool', {
       constraints: [{ type: 'order', target: 'app', other: 'db', spelling: 'id' }],
@@ -197,6 +197,23 @@ export const DIFFERENCES: readonly Entry[] = [
     }),
   },
   {
+    name: 'The record of what may run on an absent node is not erased',
+    kinds: ['false refusal'],
+    covers: ({ run }) =>
+      failsWith(run, /would erase the record that/) &&
+      run.given.circumstances.some(
+        (each) =>
+          (each.kind === 'stopped node' || each.kind === 'lost node') &&
+          [...run.before.places.values()]
+            .flat()
+            .concat(each.kind === 'lost node' ? each.node : [])
+            .includes(each.node),
+      ),
+    witness: witness({ kind: 'remove node', node: 'node1' }, 'crm command', {
+      circumstances: [{ kind: 'stopped node', node: 'node1', after: { kind: 'manage', target: 'db', isOn: false } }],
+    }),
+  },
+  {
     name: 'A running node cannot be removed',
     kinds: REFUSALS,
     covers: inEither((run) => does(run, 'remove node') && failsWith(run, /is (?:still )?active|is UNCLEAN/)),
@@ -229,18 +246,6 @@ export const DIFFERENCES: readonly Entry[] = [
     witness: witness({ kind: 'rename', target: 'db' }, 'crm command', {
       hasFencing: false,
       circumstances: [{ kind: 'blocked', target: 'db' }],
-    }),
-  },
-  {
-    name: 'The low-level tools delete a resource that has not stopped',
-    kinds: ['answers differ'],
-    covers: ({ run, other = run }) =>
-      awaitsFencing(run.given) &&
-      [run, other].some((each) => failsWith(each, /did not stop; the configuration is unchanged/)) &&
-      [run, other].some((each) => goesBy(each, 'tool', 'cibadmin') && each.status === 0),
-    witness: witness({ kind: 'delete', target: 'workers' }, 'crm command', {
-      otherRoute: 'tool',
-      circumstances: [{ kind: 'lost node', node: 'node3', isFenced: false }],
     }),
   },
   {

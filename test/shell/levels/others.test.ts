@@ -148,7 +148,9 @@ t.test('maintenance: of the cluster, of a resource, and by hand', async (t) => {
   t.match(output(), 'Not in maintenance mode.');
   t.ok(await run('maintenance on'));
   t.equal(found(saved(), 'nvpair', { name: 'maintenance-mode' })[0]?.get('value'), 'true');
-  t.ok(await run('maintenance action vip start'));
+  t.notOk(await run('maintenance action vip start'));
+  t.match(output(), 'second copy of vip, which may still run on alpha');
+  t.ok(await run('maintenance action vip start --override second-copy'));
   t.match(output(), 'started vip at 10.0.0.1\n');
   t.notOk(await run('maintenance action vip monitor'));
   t.match(output(), 'ERROR: vip: monitor on host: not running\n');

@@ -53,7 +53,12 @@ t.test('apply takes the later value, and is idempotent', async (t) => {
     '1.env': 'S=1\nT=all',
     '2.env': 'S="two words\\nop stop"',
   });
-  t.ok(await run('configure apply ./a.crm'));
+  for (const command of ['apply', 'load update']) {
+    t.notOk(await run(`configure ${command} ./a.crm`));
+    t.match(output(), /a\.crm:1:\d+: state is only a variable/);
+  }
+  t.ok(await run('configure apply ./a.crm --force'));
+  t.ok(await run('configure apply ./a.crm'), 'it is stored already');
   t.match(saved(), 'value="${S}"');
   const line = 'configure apply ./a.crm ./b.xml --vars ./1.env --vars ./2.env';
   t.ok(await run(line));
@@ -148,7 +153,7 @@ t.test('a plan on a snapshot prints its warnings on a terminal too', async (t) =
 
 t.test('forgotten values are reported, and fail nothing', async (t) => {
   const { run, output } = start(t, {
-    'a.crm': `primitive a Web \\\n params password=x\${Hunter} state=\${Hunter}${NO_FENCING}`,
+    'a.crm': `primitive a Web \\\n params password=x\${Hunter} state=/run/\${Hunter}${NO_FENCING}`,
     'shell.crm': `# \${A}\nprimitive a Web state="echo \${A}" password=\${HA_RSCTMP}/a op start timeout=20s description=$\${A}${NO_FENCING}`,
     'v.env': 'Hunter=1',
   });

@@ -40,7 +40,10 @@ export async function executeResource(job: ResourceJob): Promise<number> {
     report.error(`Sorry, the ${operation} option doesn't support ${unsupported} resources`);
     throw new Fault('UNIMPLEMENT_FEATURE');
   }
-  const call = agentCall(resource, await localNodeName(job), actionOf(operation));
+  const node = await localNodeName(job);
+  const call = agentCall(resource, node, actionOf(operation));
+  const { refuseManualHarms } = await import('../../../lib/editing/checks.js');
+  await refuseManualHarms(resource, node, call.action, job.context.env);
   return perform(
     job,
     call,

@@ -6,6 +6,7 @@ import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import type { Context } from '../../../lib/command/context.js';
 import { NO_DAEMONS } from '../../../lib/command/daemons.js';
+import { withOverrides } from '../../../lib/command/override.js';
 import type { TransactionSettings } from '../../../lib/editing/transaction.js';
 import {
   byRequest,
@@ -104,7 +105,8 @@ export class PcsContext {
   /** The environment for CIB clients and tools, with `-f FILE` as `CIB_file`. */
   get env(): Context['env'] {
     const file = this.value('f');
-    return file === undefined ? this.world.env : { ...this.world.env, CIB_file: file, CIB_shadow: undefined };
+    const env = withOverrides(this.world.env, this.has('override') ? [this.value('override') ?? ''] : []);
+    return file === undefined ? env : { ...env, CIB_file: file, CIB_shadow: undefined };
   }
 
   cib(): Promise<CibClient> {

@@ -1,6 +1,13 @@
 /** pcs's side of a transaction. Its commands have validated their input as upstream's do, before they reach the gate. */
 
-import { commandChecks, defaultChecks, type FindingCode } from '../../../lib/editing/checks.js';
+import {
+  acceptanceOf,
+  commandChecks,
+  defaultChecks,
+  type FindingCode,
+  isHarm,
+  standing,
+} from '../../../lib/editing/checks.js';
 import type { RemovalPolicy, Reviewer, TransactionSettings } from '../../../lib/editing/transaction.js';
 import type { PcsContext } from './context.js';
 
@@ -50,10 +57,12 @@ export const reviewerFor = (context: PcsContext): Reviewer => ({
     const { reports, isAboutCluster, world } = context;
     const { hasWarned } = reports;
     for (const { code } of findings) reports.debug(`Finding: ${code}`);
-    if (!reports.forced) {
-      for (const { text } of refusals) reports.forceableError(text);
-      reports.check();
+    const refused = standing(refusals, reports.forced);
+    for (const { code, text } of refused) {
+      if (isHarm({ code })) reports.error(`${text} (${acceptanceOf([{ code }])})`);
+      else reports.forceableError(text);
     }
+    if (!reports.forced || refused.length > 0) reports.check();
     for (const { code, text, after = [] } of findings) {
       // pcs reports the stop when it begins.
       if (code === 'removes-running' || (hasWarned && OWN.has(code))) continue;

@@ -1,3 +1,4 @@
+import { overrideOption } from '../../../lib/command/override.js';
 import { flag, type OptionTable, optional, value } from '../../../lib/os/arguments/option.js';
 
 /**
@@ -32,6 +33,7 @@ export const OPTIONS = {
   groups: flag('Only groups'),
   help: flag('Show help', { short: 'h' }),
   'hide-inactive': flag('Hide inactive resources'),
+  override: overrideOption(),
   'if-plan': value('ID', 'Apply the change only if its plan has this id, which --dry-run prints'),
   local: flag('Only on this node'),
   monitor: flag('Also enable or disable monitor operations'),

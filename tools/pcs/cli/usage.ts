@@ -1,3 +1,4 @@
+import { OVERRIDE_HELP } from '../../../lib/command/override.js';
 import { wrap } from '../../../lib/command/wrap.js';
 import { isNoun, type Noun, type NounIndex, type PcsCommand } from './command.js';
 
@@ -8,6 +9,7 @@ const INDENT = 4;
 export const GLOBAL_OPTIONS: Readonly<Record<string, string>> = {
   '-f FILE': 'Use this CIB file instead of the live CIB',
   '--force': 'Override errors that can be forced',
+  '--override=CODE': OVERRIDE_HELP,
   '--dry-run': 'Show the changes and their impact without applying them',
   '--if-plan=ID': 'Apply the change only if its plan has this id, which --dry-run prints',
   '--output-format=FORMAT': 'text, json, or cmd (pcs commands that recreate the configuration)',

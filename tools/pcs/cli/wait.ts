@@ -37,12 +37,21 @@ export function prepareWait(context: PcsContext, isDeprecated = true): Wait {
       const { isRunning, nodesByRole } = await import('../../../lib/services/presence.js');
       for (const id of resources) {
         const placement = nodesByRole(cluster, id);
-        reports[running && !isRunning(placement) ? 'error' : 'info'](placementText(id, placement));
+        const isMissing = !isRunning(placement) && (running || (await hasFailed(cluster, id)));
+        reports[isMissing ? 'error' : 'info'](placementText(id, placement));
       }
       reports.check();
     },
     reached: async (goals) => reportGoals(context, await waitUntilIdle(context, waitSeconds(context)), goals),
   };
+}
+
+/** Whether a part of the resource is meant to run, and has a recorded failure. */
+async function hasFailed(cluster: Cluster, id: string): Promise<boolean> {
+  const { partsOf } = await import('../../../lib/waiting/state.js');
+  const { isDisabled } = await import('../../../cib/cluster/target-role.js');
+  const parts = new Set(partsOf(cluster, [id]).flatMap((part) => (isDisabled(part) ? [] : part.id)));
+  return cluster.failedOperations.some((entry) => parts.has(entry.get('rsc-id') ?? ''));
 }
 
 /** `prepareWait` with its check, for a command that has nothing to validate in between. */

@@ -6,7 +6,7 @@ import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { idAndPairs } from '../cli/words.js';
 import { findElement, notOfType, typeWithArticle } from '../editing/elements.js';
-import { externalProgram, restartOptions, runCrmResource, runTool } from '../system/tool.js';
+import { restartOptions, runCrmResource, runTool } from '../system/tool.js';
 import { secondsIn } from '../validation/values.js';
 import { cloneOrBundleOf, isClone, warnOfFenceDevices } from './find.js';
 
@@ -65,9 +65,7 @@ function parseFilter(words: readonly string[], names: readonly string[]) {
 
 async function clearHistory(context: PcsContext, id: string | undefined, args: string[], problem: string) {
   const what = id === undefined ? 'resources' : `resource: ${id}`;
-  // Our crm_resource would take --force for a confirmation that a blocked resource has stopped.
-  const option = externalProgram(context, 'crm_resource') === undefined ? '--pcs-strict' : '--force';
-  const strict = context.has('strict') ? [option] : [];
+  const strict = context.has('strict') ? ['--force'] : [];
   context.reports.info(await runCrmResource(context, [...args, ...strict], `${problem} of ${what}`));
 }
 

@@ -2,7 +2,7 @@
 
 import { sectionEntries } from '../../../cib/view/view.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { resourcesLeftRunning } from '../../../lib/hosts/left-running.js';
+import { checkLeftRunning } from '../../../lib/hosts/left-running.js';
 import type { PcsContext } from '../cli/context.js';
 import { removeElements } from '../editing/removal.js';
 import { listed, plural } from '../output/text.js';
@@ -12,8 +12,8 @@ export async function checkResourcesStop(context: PcsContext, names: readonly st
   if (!context.isAboutCluster) return;
   const { currentState } = await import('../../../lib/waiting/waiting.js');
   const { cluster } = await currentState(await context.cib(), context.world.now());
-  const found = resourcesLeftRunning(cluster, names);
-  if (found) context.reports.forceableError(`${found.problem}: ${found.remedy}`);
+  const warning = checkLeftRunning(cluster, names, context.env);
+  if (warning) context.reports.warning(warning);
 }
 
 export function removeLocationsOn({ reports }: PcsContext, workspace: Workspace, names: readonly string[]): void {

@@ -126,10 +126,8 @@ export const removalPolicy = (context: PcsContext): RemovalPolicy => ({
   stopping: (ids) => context.reports.info(`Stopping ${plural(ids, 'resource')} ${listed(ids)}`),
 });
 
-/** As in upstream, a resource that does not stop is no reason to refuse a push. */
 export const pushRemovalPolicy = (context: PcsContext): RemovalPolicy => ({
   ...removalPolicy(context),
   leavesNoOrphan: false,
   sparesRemaining: true,
-  force: true,
 });

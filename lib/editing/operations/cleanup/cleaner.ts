@@ -52,7 +52,8 @@ export class Cleaner {
   async cleanFailures(nodes: readonly Node[], only: Node | undefined, failures: FailureFilter): Promise<void> {
     await this.clearFailCounts(only?.name, undefined, failures);
     for (const node of nodes)
-      for (const resource of new Set(failuresOn(this.cluster, node, failures))) this.eraseHistory(resource, node);
+      for (const resource of new Set(failuresOn(this.cluster, node, failures)))
+        if (only || node.online || !node.running.includes(resource)) this.eraseHistory(resource, node);
     this.done(`Cleaned up all resources on ${only?.name ?? 'all nodes'}`);
   }
 

@@ -23,7 +23,7 @@ export interface Cleanup {
   readonly node: Node | undefined;
   /** Only the named resource, instead of its whole service. */
   readonly force: boolean;
-  /** The user has forced the command. A cleanup then confirms that a resource has stopped where its agent cannot tell. */
+  /** The user accepts a second copy. A cleanup then confirms that a resource has stopped where its agent cannot tell. */
   readonly confirmsStop?: boolean;
   /** Undefined for a refresh, which clears the whole history. */
   readonly failures: FailureFilter | undefined;
@@ -39,7 +39,7 @@ interface CleanupTarget {
 export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, remarks: Remark[]): OperationEdits {
   const { resources, node, failures } = wanted;
   const { backend, daemons, shadow } = target;
-  if (!failures && node && isLost(node) && backend !== 'file') throw refusalOn(node);
+  if (!failures && !resources && node && isLost(node) && backend !== 'file') throw refusalOn(node);
   // Throws if the remote node has no connection through which to probe it.
   if (!failures && !resources && node && isRemoteNode(node)) routeTo(node);
   const skip = (text: string): number => remarks.push({ code: 'skipped', text });

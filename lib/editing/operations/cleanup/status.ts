@@ -48,13 +48,21 @@ export function cleanedStatus(
   for (const each of node ? [node] : cluster.nodes) {
     const failed = failures && failuresOn(cluster, each, failures).map(historyName);
     const kept = each.running.filter((resource) => keepsNodeOnline(resource, each)).map(historyName);
+    const active = each.running.map(historyName);
+    // Unless it is named, an absent node loses only the failures of resources that have stopped.
+    const isReached = (id: string): boolean =>
+      each.online
+        ? !isLost(each)
+        : node
+          ? Boolean(roots || failures)
+          : Boolean(!roots && failures) && !active.includes(id);
     for (const element of [...(status?.child('node_state', each.id)?.walk() ?? [])]) {
       const { name, id = '' } = element;
       const isHistory = name === 'lrm_resource';
-      if (!(isHistory ? isChosen(id) && !isLost(each) && (failed?.includes(id) ?? true) : isChosenFailure(element)))
+      if (!(isHistory ? isChosen(id) && isReached(id) && (failed?.includes(id) ?? true) : isChosenFailure(element)))
         continue;
-      // A named node that is offline loses the history, with its shutdown lock, and is not probed.
-      if (isHistory && isProbed && !(roots && node && !node.online)) reprobe(element);
+      // A node that is offline loses the history, with its shutdown lock, and is not probed.
+      if (isHistory && isProbed && each.online) reprobe(element);
       else element.remove();
       if (isHistory && isProbed && !kept.includes(id)) erased.push({ node: each.id, resource: id });
     }

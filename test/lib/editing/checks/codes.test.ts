@@ -41,6 +41,8 @@ const RUNNING = cibOf({
   active: { a: 'n1', b: 'n1', c: 'n1' },
 });
 
+const STOPPED = 'in_ccm="false" crmd="offline" join="down" expected="down"';
+
 const STORED = JSON.stringify({
   secrets: [{ resource: 'former', name: 'password', value: '', time: 1e12, wasUsed: true }],
 });
@@ -178,6 +180,15 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
     'primitive f stonith:fence_lab; property stonith-enabled=true',
     RUNNING.replaceAll('operation="start"', 'operation="stop"').replaceAll('rc-code="0"', 'rc-code="1"'),
   ),
+  'second-copy': staged(
+    'primitive f stonith:fence_lab',
+    RUNNING.replace(/in_ccm="[^"]*" crmd="online" join="member" expected="member"/, STOPPED),
+    true,
+  ),
+  async 'unit-enabled'(directory) {
+    writeFileSync(join(directory, 'systemctl'), '#!/bin/sh\necho enabled\n', { mode: 0o755 });
+    return staged('primitive u systemd:apache2', RUNNING, false, { PATH: directory })(directory);
+  },
   'move-banned': staged('location never c -inf: n2; location cli-prefer-c c inf: n2'),
   'constraint-without-effect': file(`${PAIR}order o Mandatory: ( a b )`),
   'erases-running': staged('', RUNNING, true),

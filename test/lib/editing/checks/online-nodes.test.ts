@@ -58,7 +58,7 @@ t.test('deleting an UNCLEAN node is refused while it may run a resource', async 
     const settings = { checks: defaultChecks({}), now: () => new Date('2026-01-01') };
     const { findings } = await new Transaction(client, { base, cib: parseXml(lost('', lrm)) }, settings).verify();
     t.equal(
-      findings.some(({ text }) => /n2 is UNCLEAN.*--confirm n2/.test(text)),
+      findings.some(({ text }) => /n2, which is UNCLEAN.*--confirm n2/.test(text)),
       lrm !== '',
     );
   }

@@ -46,7 +46,7 @@ async function statusOf(run: Run): Promise<string> {
 async function expectBlock(run: Run, home: string, id = 'x'): Promise<void> {
   assert.doesNotMatch(await logOf(run, OBSERVATION_MS), /(?:start|stop|promote) operation|is fenced/);
   const status = await statusOf(run);
-  assert(status.includes(`crm_resource --cleanup --force --resource ${id} --node ${home}`), status);
+  assert(status.includes(`crm_resource --cleanup --override second-copy --resource ${id} --node ${home}`), status);
 }
 
 const blockedAfter = (exit: number, lose: (run: Run, home: Member) => void): Scenario => ({

@@ -75,7 +75,7 @@ t.test('the gate finds each new fencing of a healthy node, and no other', async 
   for (let seed = 1; seed <= scaled(400); seed++) {
     const { state, before, after } = scenario(new Random(seed));
     const client: CibClient = { ...documentClient(parseXml(before), 0), backend: 'live' };
-    const settings = { checks: toolChecks({}, 'tool'), now: () => new Date(NOW) };
+    const settings = { checks: toolChecks({}, 'push'), now: () => new Date(NOW) };
     const { refusals } = await new Transaction(
       client,
       { base: parseXml(before), cib: parseXml(after) },

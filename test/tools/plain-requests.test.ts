@@ -1,7 +1,7 @@
 import t from 'tap';
 import type { Request } from '../../cib/operations/request.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import { isRoutine } from '../../tools/routine-requests.js';
+import { isPlain } from '../../tools/plain-requests.js';
 
 const property = (name: string): string =>
   `<cluster_property_set id="s"><nvpair id="p" name="${name}" value="1"/></cluster_property_set>`;
@@ -9,10 +9,12 @@ const patch = (path: string): string => `<diff format="2"><change operation="del
 const LOCATION = '<rsc_location id="drbd-fence-by-handler-r0" rsc="db"/>';
 
 const CASES: readonly (readonly [boolean, Request['operation'], Omit<Request, 'operation' | 'input'>, string?])[] = [
-  [true, 'create', { section: 'constraints' }, LOCATION],
-  [true, 'delete', {}, LOCATION],
-  [true, 'delete', { section: 'constraints' }, `<constraints>${LOCATION}</constraints>`],
-  [true, 'delete', { xpath: "//constraints/rsc_location[@rsc='a|b']" }],
+  [false, 'create', { section: 'constraints' }, LOCATION],
+  [false, 'delete', {}, LOCATION],
+  [false, 'delete', { section: 'constraints' }, `<constraints>${LOCATION}</constraints>`],
+  [true, 'delete', { xpath: "//nodes/node[@uname='a|b']" }],
+  [true, 'modify', { section: 'nodes' }, '<nvpair id="p" name="standby" value="on"/>'],
+  [false, 'modify', { section: 'nodes' }, '<nvpair id="p" name="standby" value="ture"/>'],
   [true, 'modify', { section: 'nodes' }, '<nvpair id="p" value="1"/>'],
   [true, 'modify', { section: 'crm_config' }, property('mysql_REPL_INFO')],
   [true, 'modify', {}, '<primitive id="vm"><utilization id="u"/></primitive>'],
@@ -31,9 +33,9 @@ const CASES: readonly (readonly [boolean, Request['operation'], Omit<Request, 'o
   [false, 'erase', {}],
 ];
 
-t.test('only the writes of agents, DRBD and booth are routine', async (t) => {
+t.test('only the status can make a plain request wrong', async (t) => {
   for (const [expected, operation, fields, xml] of CASES) {
     const request = { operation, ...fields, input: xml === undefined ? undefined : parseXml(xml) };
-    t.equal(await isRoutine(request), expected, `${operation} ${JSON.stringify(fields)} ${xml}`);
+    t.equal(await isPlain(request), expected, `${operation} ${JSON.stringify(fields)} ${xml}`);
   }
 });

@@ -1,0 +1,33 @@
+/** An action that a user runs by hand, beside the cluster's copy. */
+import { withoutInstance } from '../../../../cib/cluster/find.js';
+import type { Node } from '../../../../cib/cluster/model/node.js';
+import type { Primitive } from '../../../../cib/cluster/model/resource.js';
+import type { Instance } from '../../../../cib/cluster/placement/instances.js';
+import { excessOf } from '../../../services/excess.js';
+import { type CheckFinding, finding } from '../finding.js';
+import { idOf, instancesOf, mayBeUp, recordOf, wayOutOf } from './record.js';
+
+/** Any other action may make a resource active. */
+const HARMLESS = ['stop', 'demote', 'monitor', 'status', 'notify', 'reload', 'meta-data', 'validate-all', 'migrate_to'];
+
+/** @param node the name of the node that runs the action */
+export function manualHarms(primitive: Primitive, node: string, action: string): CheckFinding[] {
+  if (HARMLESS.includes(action)) return [];
+  const record = recordOf(primitive.cluster.cib, primitive.cluster.run.now);
+  const isPromoted = action === 'promote';
+  const own: Instance = { primitive, place: { name: node } as Node, node, state: 'active', isPromoted };
+  const id = withoutInstance(idOf(own));
+  const others = instancesOf(record).filter(
+    (each) => withoutInstance(idOf(each)) === id && each.place.name !== node && mayBeUp(each.place, record),
+  );
+  const excess = excessOf([own, ...others]);
+  const [, other] = excess;
+  if (!excess.includes(own) || !other) return [];
+  const { place } = other;
+  const [state, remedy] = isPromoted && other.isPromoted ? ['be promoted', 'demote'] : ['run', 'stop'];
+  const wayOut = place.online
+    ? `: ${remedy} it there first, and after doing that by hand run \`crm resource refresh ${id}\``
+    : `, ${wayOutOf(place)}`;
+  const text = `this would ${action} a second copy of ${id}, which may still ${state} on ${place.name}${wayOut}`;
+  return [{ ...finding('second-copy', text), serious: true, object: id, word: place.name }];
+}

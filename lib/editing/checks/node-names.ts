@@ -1,0 +1,57 @@
+/** Mistyped node names, where they silently leave a node without its ban, its fence device or its first primary. */
+import { namesOf } from '../../../cib/references/names.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { editDistance } from '../../command/suggest.js';
+import { parseLeniently, valuesAt } from '../../corosync/document.js';
+import type { Environment } from '../../os/environment.js';
+import { readIfReadable } from '../../os/fs/read.js';
+import { nodeFile } from '../../os/lab.js';
+import type { ConfiguredObject } from '../objects/configured.js';
+import { type CheckFinding, didYouMean, findingOn } from './finding.js';
+import type { ObjectScope } from './scope.js';
+
+const withoutDigits = (name: string): string => name.toLowerCase().replace(/\d+/g, '');
+
+const isNear = (name: string, node: string): boolean =>
+  editDistance(name.toLowerCase(), node.toLowerCase()) <= (node.length < 14 ? 1 : 2);
+
+function isInCorosync(name: string, env: Environment): boolean {
+  const root = parseLeniently(readIfReadable(nodeFile(env, '/etc/corosync/corosync.conf')));
+  const names = ['name', 'ring0_addr'].flatMap((key) => valuesAt(root, `nodelist.node.${key}`));
+  return names.some((each) => each.toLowerCase() === name.toLowerCase());
+}
+
+/**
+ * @param listed the names beside it. One of them is not what it was meant to be.
+ * @returns the node that an unknown name resembles, and whether it can only be a typo of that
+ */
+export function resemblance(
+  name: string,
+  { workspace: { allNodes }, settings }: ObjectScope,
+  listed: readonly string[] = [],
+): { readonly node: string; readonly isTypo: boolean } | undefined {
+  const numbered = allNodes.find((node) => withoutDigits(node) === withoutDigits(name));
+  const near = allNodes.filter((node) => isNear(name, node));
+  const meant = near.find((node) => !listed.includes(node));
+  const node = meant ?? numbered ?? near[0];
+  if (node === undefined) return undefined;
+  return { node, isTypo: meant !== undefined && numbered === undefined && !isInCorosync(name, settings.env) };
+}
+
+const namesIn = (pair: Element): string[] =>
+  pair.get('name') === 'initial_primary' ? [pair.get('value') ?? ''] : namesOf(pair, 'node');
+
+/** A device may also list hosts outside the cluster, so only a resemblance is reported. */
+export function checkNodeParameters({ id, element }: ConfiguredObject, scope: ObjectScope): CheckFinding[] {
+  const pairs = element.elements('instance_attributes').flatMap((set) => set.elements('nvpair'));
+  return pairs.flatMap((pair) => {
+    const names = namesIn(pair);
+    return names.flatMap((name) => {
+      const near = scope.workspace.isNode(name) ? undefined : resemblance(name, scope, names);
+      if (!near) return [];
+      const found = findingOn(id, 'node-unknown', `${pair.get('name')} names ${name}, which is not a node`);
+      const typo = near.isTypo && ({ level: 'error', ...didYouMean(near.node) } as const);
+      return { ...found, word: name, after: [pair.get('name')], isIncomplete: true, ...typo };
+    });
+  });
+}
