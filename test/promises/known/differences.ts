@@ -233,7 +233,7 @@ export const DIFFERENCES: readonly Entry[] = [
     name: 'Removing an unmanaged resource that runs needs force',
     kinds: REFUSALS,
     covers: refusedWith(
-      /will be stopped although it is unmanaged or in maintenance|is unmanaged\n.* not stopped, removing/,
+      /will be stopped although it is unmanaged or in maintenance|is unmanaged\n.* not stopped, removing|Unmanaged resources would keep running/,
     ),
     witness: witness({ kind: 'delete', target: 'db' }, 'crm command', {
       circumstances: [earlier({ kind: 'manage', target: 'db', isOn: false })],

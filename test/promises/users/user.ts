@@ -58,7 +58,10 @@ export class Failed extends Error {
 const wordsOf = (line: string): string[] => splitWords(line).map(({ text }) => text);
 
 /** A user agrees to the interruptions that a plan shows, but overrides no error, warning of harm or setting of another. */
-const answerTo = (question: string): string => (/still want|^Start |Remove it/.test(question) ? 'n' : 'y');
+function answerTo(question: string): string {
+  if (question.includes('(a)bort')) return 'a';
+  return /still want|^Start |Remove it/.test(question) ? 'n' : 'y';
+}
 
 /** Each method throws `Failed` unless its command succeeds. */
 export class User {
