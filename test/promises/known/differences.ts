@@ -287,4 +287,17 @@ export const DIFFERENCES: readonly Entry[] = [
       circumstances: [earlier({ kind: 'standby', node: 'node1', isOn: true })],
     }),
   },
+  {
+    name: 'Only a command has the goal of a move',
+    kinds: ['answers differ'],
+    covers: ({ run, other = run }) =>
+      does(run, 'move') &&
+      [run, other].some((each) => /file|transaction/.test(each.way.route) && each.status === 0) &&
+      [run, other].some((each) => failsWith(each, /is running on \S+ \(see `crm resource why/)),
+    witness: witness({ kind: 'move', target: 'db', node: 'node3' }, 'saved file', {
+      follow: 'follow',
+      otherRoute: 'crm command',
+      capacities: [1, 0, 0],
+    }),
+  },
 ];
