@@ -293,7 +293,7 @@ export const DIFFERENCES: readonly Entry[] = [
     covers: ({ run, other = run }) =>
       does(run, 'move') &&
       [run, other].some((each) => /file|transaction/.test(each.way.route) && each.status === 0) &&
-      [run, other].some((each) => failsWith(each, /is running on \S+ \(see `crm resource why/)),
+      [run, other].some((each) => failsWith(each, /is running on node\d.*crm resource why/)),
     witness: witness({ kind: 'move', target: 'db', node: 'node3' }, 'saved file', {
       follow: 'follow',
       otherRoute: 'crm command',

@@ -104,8 +104,8 @@ export async function endWaits(
   }
   if (unrequested.length > 0 && named?.length) await endNamedWaits(world, named);
   let unnamed = named?.length ? lacking(unrequested) : unrequested;
-  // A move to a node that waits may be what lets a resource run there.
-  if (unnamed.length > 0 && named?.length && change.some(({ kind }) => kind === 'move')) {
+  // A request may be what lets a resource run after its wait: a move to that node, or a stop that frees capacity.
+  if (unnamed.length > 0 && named?.length && kept.length < change.length) {
     await world.configure(after.cib);
     await endNamedWaits(world, named);
     unnamed = lacking(unnamed);
