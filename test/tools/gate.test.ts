@@ -96,6 +96,15 @@ t.test('what changes nothing for the absent node passes', async (t) => {
   t.match(await cluster.run(MANAGING[4] ?? '', { env: { OCF_RESOURCE_INSTANCE: 'db' } }), { status: 0 }, 'an agent');
 });
 
+t.test('force does not rename a blocked resource, even if its successor would start on the same node', async (t) => {
+  const resources = primitive('db', '<operations><op id="s" name="stop" interval="0" on-fail="block"/></operations>');
+  const cluster = new SteppedCluster(t.testdir(), onlineCib({ resources }));
+  cluster.failing.add('stop db');
+  await cluster.run('crm -w resource stop db');
+  await cluster.run('crm resource start db');
+  t.match(await cluster.run('crm -F configure rename db db2'), { status: 1, output: /second copy of db/ });
+});
+
 t.test('a manual start or promotion needs the override', async (t) => {
   const cluster = await leftRunning(t);
   for (const line of ['pcs resource debug-start db --force', 'crm -F maintenance action db start'])

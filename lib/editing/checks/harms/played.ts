@@ -91,10 +91,14 @@ function isDoubled(instance: Instance, { first, fencings, steps, end }: Play, be
       step.node.name === node && /^(?:stop|monitor)$/.test(step.task) && printableId(step.primitive) === idOf(instance),
   );
   if (fencings.has(node) || (isSettled && !isRemoved)) return false;
-  // XML does not show a rename, so any new resource of the same agent may be the removed one.
-  const isSame = (other: string): boolean =>
-    other === id || (isRemoved && !earlier.has(other) && later.get(other) === earlier.get(id));
-  const others = instancesOf(end()).filter((each) => each.place.name !== node && isSame(withoutInstance(idOf(each))));
+  // XML does not show a rename, so any new resource of the same agent may be the removed one. It counts on the same node
+  // too, because what has blocked the instance may drive it elsewhere.
+  const isSuccessor = (other: string): boolean =>
+    isRemoved && !earlier.has(other) && later.get(other) === earlier.get(id);
+  const others = instancesOf(end()).filter((each) => {
+    const other = withoutInstance(idOf(each));
+    return other === id ? each.place.name !== node : isSuccessor(other);
+  });
   return excessOf([instance, ...others]).includes(instance);
 }
 
