@@ -105,6 +105,18 @@ t.test('force does not rename a blocked resource, even if its successor would st
   t.match(await cluster.run('crm -F configure rename db db2'), { status: 1, output: /second copy of db/ });
 });
 
+t.test('a remote node counts as absent with the host of its connection', async (t) => {
+  const resources = `<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>${primitive('db')}`;
+  const constraints =
+    '<rsc_location id="a" rsc="far" node="n2" score="10"/><rsc_location id="b" rsc="db" node="far" score="INFINITY"/>';
+  const cluster = new SteppedCluster(t.testdir(), onlineCib({ resources, constraints }));
+  t.ok(cluster.running.has('db@far'));
+  await cluster.run('crm node maintenance n2');
+  const state = cluster.root.child('status')?.child('node_state', 'n2');
+  state?.set('in_ccm', 'false').set('crmd', 'offline').set('join', 'down').set('expected', 'down');
+  t.match(await cluster.run('crm -F configure rename db db2'), { status: 1, output: /second copy of db.* on far/ });
+});
+
 t.test('a manual start or promotion needs the override', async (t) => {
   const cluster = await leftRunning(t);
   for (const line of ['pcs resource debug-start db --force', 'crm -F maintenance action db start'])

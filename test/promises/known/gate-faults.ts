@@ -55,22 +55,6 @@ export const GATE_FAULTS: readonly Entry[] = [
     }),
   },
   {
-    name: "a rename starts a second copy beside a remote node whose connection's host was stopped in maintenance mode",
-    kinds: ['second copy'],
-    covers: ({ run, detail }) =>
-      does(run, 'rename') &&
-      detail.includes(REMOTE_NODE) &&
-      run.given.circumstances.some((each) => each.kind === 'stopped node' && each.after?.kind === 'maintain node'),
-    witness: witness({ kind: 'rename', target: 'db' }, 'crm command', {
-      services: ['far'],
-      stickiness: '0',
-      constraints: [{ type: 'rule', target: 'db', condition: 'rack ne 1', score: '100', spelling: 'id' }],
-      circumstances: [
-        { kind: 'stopped node', node: 'node1', after: { kind: 'maintain node', node: 'node1', isOn: true } },
-      ],
-    }),
-  },
-  {
     name: 'a deletion stops the dependants that remain, which cannot start while a fencing fails',
     kinds: ['answers differ'],
     covers: inEither((run) => does(run, 'delete') && awaitsFencing(run.given) && stopsOthers(run)),

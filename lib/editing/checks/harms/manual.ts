@@ -5,7 +5,7 @@ import type { Primitive } from '../../../../cib/cluster/model/resource.js';
 import type { Instance } from '../../../../cib/cluster/placement/instances.js';
 import { excessOf } from '../../../services/excess.js';
 import { type CheckFinding, finding } from '../finding.js';
-import { idOf, instancesOf, mayBeUp, recordOf, wayOutOf } from './record.js';
+import { idOf, instancesOf, isPresent, mayBeUp, recordOf, wayOutOf } from './record.js';
 
 /** Any other action may make a resource active. */
 const HARMLESS = ['stop', 'demote', 'monitor', 'status', 'notify', 'reload', 'meta-data', 'validate-all', 'migrate_to'];
@@ -25,7 +25,7 @@ export function manualHarms(primitive: Primitive, node: string, action: string):
   if (!excess.includes(own) || !other) return [];
   const { place } = other;
   const [state, remedy] = isPromoted && other.isPromoted ? ['be promoted', 'demote'] : ['run', 'stop'];
-  const wayOut = place.online
+  const wayOut = isPresent(place)
     ? `: ${remedy} it there first, and after doing that by hand run \`crm resource refresh ${id}\``
     : `, ${wayOutOf(place)}`;
   const text = `this would ${action} a second copy of ${id}, which may still ${state} on ${place.name}${wayOut}`;

@@ -15,7 +15,7 @@ import type { Element } from '../../../../cib/xml/element.js';
 import { excessOf } from '../../../services/excess.js';
 import { type CheckFinding, finding } from '../finding.js';
 import { type Play, play } from './play.js';
-import { idOf, instancesOf, isSameRecord, recordOf, strandedIn, wasStopped, wayOutOf } from './record.js';
+import { idOf, instancesOf, isPresent, isSameRecord, recordOf, strandedIn, wasStopped, wayOutOf } from './record.js';
 
 /** Whole CIBs in the latest schema. */
 export interface Sides {
@@ -36,7 +36,7 @@ export async function playedHarms(
   const record = memoized((cib: Element) => recordOf(cib, now));
   const stranded = strandedIn(record(before));
   const kept = stranded.length > 0 ? instancesOf(record(written)) : [];
-  const erased = stranded.filter((each) => !each.place.online && !kept.some((other) => isSameRecord(each, other)));
+  const erased = stranded.filter((each) => !isPresent(each.place) && !kept.some((other) => isSameRecord(each, other)));
   if (erased.length > 0) return secondCopies(erased, (ids) => `this would erase the record that ${ids} may still run`);
 
   const played = memoized((cib: Element) => play(cib, now, stranded.length === 0));

@@ -32,16 +32,22 @@ export function mayBeUp(node: Node, { options }: Cluster): boolean {
   return node.online || options.fencingEnabled || wasStopped(node);
 }
 
+/** In maintenance mode, a remote node stays online although the host of its connection is absent. */
+export const isPresent = ({ online, remote }: Node): boolean =>
+  online && !(remote?.activeNodes.length && !remote.activeNodes.some((host) => host.online));
+
 /** The instances that may be active, and that the cluster cannot stop: on an absent node, or after a failure. */
 export const strandedIn = (record: Cluster): Instance[] =>
   instancesOf(record).filter(({ place, primitive }) =>
-    place.online ? place.unclean || (primitive.failed && primitive.blocked) : mayBeUp(place, record),
+    isPresent(place) ? place.unclean || (primitive.failed && primitive.blocked) : mayBeUp(place, record),
   );
 
 /** The state of a node that has a stranded instance or would be fenced, and the safe way out. */
 export function wayOutOf(node: Node, cause?: string): string {
   const state = (text: string): string => `which ${text}${cause === undefined ? '' : ` (${cause})`}`;
   const confirmation = `power it off and only then run \`stonith_admin --confirm ${node.name}\``;
+  if (node.online && !isPresent(node))
+    return `${state('has its connection on an absent node')}: start the cluster there first, or ${confirmation}`;
   if (node.online) return `${state('is online')}: repair what has failed there, and run \`crm resource cleanup\` first`;
   if (!wasStopped(node)) return `${state('is UNCLEAN')}: fence it, or ${confirmation}`;
   const start = node.kind === 'cluster' ? 'the cluster on it' : 'its connection';
