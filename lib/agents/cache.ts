@@ -4,7 +4,7 @@ import type { Environment } from '../os/environment.js';
 
 /**
  * A disk cache of agent metadata, because running an agent takes longer than the rest of a command. An entry is valid
- * while the agent's file is unchanged.
+ * while the agent's file is unchanged, unless `refreshAgent` replaces it.
  */
 
 interface CacheEntry {

@@ -6,6 +6,8 @@ import type { AgentMetadata } from './metadata.js';
 export interface AgentCatalog {
   /** Undefined if the agent is not installed, or returns no valid metadata. */
   metadata(agent: AgentName): Promise<AgentMetadata | undefined>;
+  /** Replaces cached metadata. True if that has changed it. */
+  refresh?(agent: AgentName): Promise<boolean>;
   isInstalled(agent: AgentName): Promise<boolean>;
   installed(): Promise<readonly AgentName[]>;
 }
@@ -13,6 +15,7 @@ export interface AgentCatalog {
 /** The agents of this host, or of the snapshot that the environment names. */
 export const agentCatalog = (env: Environment, timeoutMs?: number): AgentCatalog => ({
   metadata: async (agent) => (await import('./read.js')).findAgent(agent, env, timeoutMs),
+  refresh: async (agent) => (await import('./read.js')).refreshAgent(agent, env, timeoutMs),
   isInstalled: async (agent) => (await import('./list.js')).agentFile(agent, env) !== undefined,
   installed: async () => (await import('./list.js')).installedAgents(env),
 });

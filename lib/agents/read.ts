@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
 import type { Environment } from '../os/environment.js';
@@ -56,6 +57,33 @@ export async function readAgent(
 export const findAgent = (agent: AgentName, env: Environment, timeout?: number): Promise<AgentMetadata | undefined> =>
   readAgent(agent, env, timeout).catch(ignoreCibError);
 
+/** One command checks many resources, and each of them several times. */
+const REFRESH_INTERVAL_MS = 2000;
+
+const refreshedAt = new Map<string, number>();
+
+/**
+ * Runs an agent again, before its cached metadata refuses anything: it may keep that in a file other than its own.
+ * @returns whether the metadata has changed. If the agent fails now, the cache stays.
+ */
+export async function refreshAgent(agent: AgentName, env: Environment, timeout = AGENT_TIMEOUT_MS): Promise<boolean> {
+  const revision = `${revisionOf(agent, env)} ${agentText(agent)}`;
+  const isRecent = systemClock.monotonic() < (refreshedAt.get(revision) ?? -Infinity) + REFRESH_INTERVAL_MS;
+  const known = isRecent || snapshotAgents(env) ? undefined : await findAgent(agent, env, timeout);
+  if (!known) return false;
+  const current = await readMetadata(agent, env, timeout, false).then(parseMetadata).catch(ignoreCibError);
+  refreshedAt.set(revision, systemClock.monotonic());
+  if (!current || isDeepStrictEqual(current, known)) return false;
+  for (const key of metadataCache.keys()) if (key.startsWith(`${revision} `)) metadataCache.delete(key);
+  return true;
+}
+
+/** @throws as `readAgent` */
+export async function declaresAction(agent: AgentName, env: Environment, action: string): Promise<boolean> {
+  const isDeclared = async () => (await readAgent(agent, env)).actions.some(({ name }) => name === action);
+  return (await isDeclared()) || ((await refreshAgent(agent, env)) && isDeclared());
+}
+
 /** Changes when the agent is installed, upgraded or removed, which pcsd and an interactive shell must notice. */
 function revisionOf(agent: AgentName, env: Environment): string {
   const file = agentFile(agent, env) ?? (mayBeUnit(agent) ? unitFile(agent.type) : undefined);
@@ -69,7 +97,12 @@ const mayBeUnit = ({ standard }: AgentName): boolean => standard === 'systemd' |
  * An agent's metadata as XML text.
  * @throws as `readAgent`, apart from `bad_xml`
  */
-export async function readMetadata(agent: AgentName, env: Environment, timeout = AGENT_TIMEOUT_MS): Promise<string> {
+export async function readMetadata(
+  agent: AgentName,
+  env: Environment,
+  timeout = AGENT_TIMEOUT_MS,
+  usesCache = true,
+): Promise<string> {
   const name = agentText(agent);
   const saved = snapshotAgents(env);
   if (saved) {
@@ -85,7 +118,7 @@ export async function readMetadata(agent: AgentName, env: Environment, timeout =
     return unit;
   }
   if (agent.standard === 'lsb' || agent.standard === 'service') return scriptMetadata(agent.type, file);
-  const cached = readCached(name, file, env);
+  const cached = usesCache ? readCached(name, file, env) : undefined;
   if (cached?.includes(END_TAG)) return cached;
   await requireAddonOfLibrary();
   const fencing = agent.standard === 'stonith';

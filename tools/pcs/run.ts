@@ -14,6 +14,7 @@ import {
   type PcsResult,
 } from './cli/command.js';
 import { PcsContext } from './cli/context.js';
+import { onCurrentMetadata } from './cli/current-metadata.js';
 import { CommandLineError, Refused } from './cli/errors.js';
 import { warnOfOlderWords, withActualIds } from './cli/older.js';
 import { translateLegacyLine } from './cli/older-lines.js';
@@ -73,12 +74,12 @@ export async function runLine(
     if (!route.command) throw new CommandLineError();
     checkOptions(route.command, line.given);
     const world = program.contexts(make)({ program: 'pcs', argv, format: 'text', verbosity: 0 }, streams);
-    const context = new PcsContext(line.given, world, emit);
-    await noteEditAttempt(route, context);
-    // `-f` needs no warning, because the command then fails or skips its live steps.
-    const notice = route.actsLive && context.isLive ? await liveNotice(context.env, 'pcs') : undefined;
-    if (notice !== undefined) context.reports.warning(notice);
-    const answer = await perform(route.command, await withActualIds(route.path, route.words, context), context);
+    const { command } = route;
+    const answer = await onCurrentMetadata(
+      (report) => new PcsContext(line.given, world, report),
+      emit,
+      async (context) => perform(command, await prepare(route, context), context),
+    );
     const status = answer ? print(answer, formatOf(line.given), streams) : 0;
     if (status === 0) reportSuccess(['pcs', ...route.path], [...line.given.keys()]);
     return status;
@@ -104,6 +105,15 @@ async function noteEditAttempt({ command, path }: Route, context: PcsContext): P
   if (!context.env['CIB_shadow'] || !command?.options?.includes('f') || context.has('dry-run')) return;
   if (path.some((word) => READ_ONLY_COMMAND.test(word))) return;
   (await import('../../lib/clients/cib/shadow.js')).markEditAttempt(context.env);
+}
+
+/** @returns the command's words */
+async function prepare(route: Route, context: PcsContext): Promise<readonly string[]> {
+  await noteEditAttempt(route, context);
+  // `-f` needs no warning, because the command then fails or skips its live steps.
+  const notice = route.actsLive && context.isLive ? await liveNotice(context.env, 'pcs') : undefined;
+  if (notice !== undefined) context.reports.warning(notice);
+  return withActualIds(route.path, route.words, context);
 }
 
 async function perform(

@@ -1,8 +1,11 @@
 /** Runs the checks of single objects. */
-import { agentText } from '../../../cib/view/agent.js';
+import { type AgentName, agentText } from '../../../cib/view/agent.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { AgentCatalog } from '../../agents/catalog.js';
 import type { AgentMetadata } from '../../agents/metadata.js';
 import type { ConfiguredObject } from '../objects/configured.js';
+import { agentOf } from './agents.js';
+import type { FindingCode } from './codes.js';
 import type { CheckFinding } from './finding.js';
 import type { ObjectScope } from './scope.js';
 import { checkUnique } from './unique.js';
@@ -20,8 +23,28 @@ export interface ObjectCheck {
 export const readsAgents = ({ settings, isWhole = false }: ObjectScope): boolean =>
   isWhole || settings.frequency === 'always';
 
-/** The findings are sorted by the id of their object, as in crmsh. */
-export async function runObjectChecks(checks: readonly ObjectCheck[], given: ObjectScope): Promise<CheckFinding[]> {
+const BY_METADATA: readonly FindingCode[] = [
+  'parameter-missing',
+  'parameter-unknown',
+  'parameter-not-unique',
+  'operation-unknown',
+];
+
+/** The findings are sorted by the id of their object, as in crmsh. No error rests on cached metadata. */
+export async function runObjectChecks(checks: readonly ObjectCheck[], scope: ObjectScope): Promise<CheckFinding[]> {
+  const { workspace, settings } = scope;
+  const findings = await findingsOf(checks, scope);
+  const objecting = new Map<string, AgentName>();
+  for (const { object = '' } of findings.filter(({ code }) => BY_METADATA.includes(code))) {
+    const element = workspace.findResource(object)?.element;
+    const agent = element && agentOf(resourceView(element, workspace.cib));
+    if (agent) objecting.set(agentText(agent), agent);
+  }
+  const changes = await Promise.all([...objecting.values()].map((agent) => settings.agents.refresh?.(agent)));
+  return changes.includes(true) ? findingsOf(checks, scope) : findings;
+}
+
+async function findingsOf(checks: readonly ObjectCheck[], given: ObjectScope): Promise<CheckFinding[]> {
   const agents = cached(given.settings.agents);
   const scope = { ...given, settings: { ...given.settings, agents } };
   const { workspace, objects, isLocal } = scope;

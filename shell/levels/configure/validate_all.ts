@@ -1,9 +1,9 @@
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
-import { CibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { agentName, agentText } from '../../../cib/view/agent.js';
 import { agentCall } from '../../../lib/agents/call.js';
 import { agentFile } from '../../../lib/agents/list.js';
-import { findAgent } from '../../../lib/agents/read.js';
+import { declaresAction } from '../../../lib/agents/read.js';
 import { isLabCopy } from '../../../lib/os/lab.js';
 import { asMessages, runOn, stagedPrimitives } from '../../agents/run.js';
 import { word } from '../../grammar/argument.js';
@@ -34,9 +34,10 @@ export const VALIDATE_ALL = command({
     if (isLabCopy(session.env)) return remarks(`${id}: a stand-in accepts any parameters`);
     const call = agentCall(primitive as Primitive, await nodeName(session), 'validate-all');
     const agent = agentName(call.agent.standard, call.agent.provider, call.agent.type);
-    const metadata = agent.standard === 'ocf' ? await findAgent(agent, session.env) : undefined;
+    const isDeclared =
+      agent.standard === 'ocf' && (await declaresAction(agent, session.env, 'validate-all').catch(ignoreCibError));
     const file = agentFile(agent, session.env);
-    if (!file || !metadata?.actions.some(({ name }) => name === 'validate-all')) {
+    if (!file || !isDeclared) {
       throw new CibError('ENOTSUP', `${id}: Cannot run validate-all for agent: ${agentText(agent)}`);
     }
     return asMessages(await runOn(session, call));

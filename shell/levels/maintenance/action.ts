@@ -1,7 +1,7 @@
 import { agentName, agentText } from '../../../cib/view/agent.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { agentCall, monitorIntervalOf } from '../../../lib/agents/call.js';
-import { readAgent } from '../../../lib/agents/read.js';
+import { declaresAction } from '../../../lib/agents/read.js';
 import { SHELL_STANDARDS } from '../../../lib/agents/shell-run.js';
 import { nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { MONITOR_STATES, runOn, stagedPrimitives } from '../../agents/run.js';
@@ -22,8 +22,7 @@ export async function runAction(
   if (!primitive || !SHELL_STANDARDS.has(primitive.agent.class))
     return rejection('invalid', `Calling '${action}' for resource not supported`);
   const agent = agentName(primitive.agent.class, primitive.agent.provider, primitive.agent.type);
-  const { actions } = await readAgent(agent, session.env);
-  if (!['meta-data', 'validate-all', ...actions.map(({ name }) => name)].includes(action))
+  if (!(await declaresAction(agent, session.env, action)) && !['meta-data', 'validate-all'].includes(action))
     return rejection('invalid', `action '${action}' not supported by ${agentText(agent)}`);
   const intervalMs = action === 'monitor' ? monitorIntervalOf(primitive) : 0;
   const results = await onEach(nodes ?? [session.host], async (node): Promise<ActionRun> => {

@@ -4,7 +4,7 @@ import { type AgentName, agentText } from '../../../cib/view/agent.js';
 import type { AgentMetadata, Parameter } from '../../../lib/agents/metadata.js';
 import { parseMetadata } from '../../../lib/agents/parse-metadata.js';
 import type { PcsContext } from '../cli/context.js';
-import { runTool } from '../system/tool.js';
+import { externalProgram, runTool } from '../system/tool.js';
 
 /** An agent's metadata, including the parameters that Pacemaker and the OCF shell library add. */
 export interface Agent {
@@ -54,6 +54,7 @@ export async function readAgent(context: PcsContext, name: AgentName): Promise<A
     );
   const { status, output, errorOutput } = await runTool(context, 'crm_resource', ['--show-metadata', fullName]);
   if (status !== 0) return invalid(errorOutput.trim());
+  if (externalProgram(context, 'crm_resource') === undefined) context.agents.set(fullName, name);
   let metadata: AgentMetadata;
   try {
     metadata = parseMetadata(output);

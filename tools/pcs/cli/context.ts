@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { emptyCib } from '../../../cib/document/empty.js';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
+import type { AgentName } from '../../../cib/view/agent.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
@@ -38,6 +39,8 @@ export class PcsContext {
   firstPlan: string | undefined;
   /** Set if the command pushes a file: the name under which the journal records that. */
   pushed: string | undefined;
+  /** The agents whose metadata it has read, perhaps from the cache. */
+  agents = new Map<string, AgentName>();
   private client: Promise<CibClient> | undefined;
 
   constructor(
@@ -83,7 +86,9 @@ export class PcsContext {
   /** The context for a dry run on a copy of the CIB. */
   onCopy(copy: CibClient, report = this.report): PcsContext {
     const given = new Map([...this.given].filter(([name]) => name !== 'wait')).set('dry-run', '');
-    return new PcsContext(given, { ...this.world, ...NO_DAEMONS }, report, copy);
+    const other = new PcsContext(given, { ...this.world, ...NO_DAEMONS }, report, copy);
+    other.agents = this.agents;
+    return other;
   }
 
   /** As in pcs, `-f` with a nonexistent file starts from an empty CIB. */
