@@ -5,7 +5,7 @@ import { safeguardOf } from './change/options.js';
 import { allowanceOf, type Effect } from './effect.js';
 import type { Session } from './session.js';
 
-const cannotGuard = (session: Session): CibError =>
+export const cannotGuard = (session: Session): CibError =>
   new CibError(
     'ENOTSUP',
     `${safeguardOf(session)} cannot cover a command that does more than change the CIB; nothing was run`,

@@ -1,6 +1,6 @@
-import { fromFileError } from '../cib/result/error.js';
+import { CibError, fromFileError } from '../cib/result/error.js';
 import { readPlainText, STANDARD_INPUT } from '../lib/os/fs/text.js';
-import type { Reason } from './answer/reason.js';
+import { safeguardOf } from './change/options.js';
 import { onlyReports } from './effect.js';
 import { type LogicalLine, logicalLines } from './grammar/words.js';
 import { maskLine } from './line-mask.js';
@@ -23,21 +23,15 @@ const EXIT_UNREADABLE = 2;
  */
 export async function runScript(session: Session, file: string | undefined): Promise<number> {
   let parts: AsyncIterator<ScriptPart> | Iterator<ScriptPart> = scriptParts(file ?? STANDARD_INPUT);
-  if (session.options.ifPlan !== undefined && !session.previews) {
+  if (safeguardOf(session) !== undefined && !session.previews) {
     const all: ScriptPart[] = [];
     try {
       for (let next = await parts.next(); !next.done; next = await parts.next()) all.push(next.value);
     } catch (error) {
       return reportUnreadable(session, file, error);
     }
-    const count = await (await import('./script-commits.js')).countCommits(session, all);
-    if (count > 1)
-      return refuse(
-        session,
-        `crm --file ${file ?? '-'}`,
-        `--if-plan admits one commit, but the script has ${count}; nothing was changed`,
-        'conflict',
-      );
+    const refusal = await (await import('./script-safeguards.js')).refusalOfScript(session, all);
+    if (refusal) return refuse(session, `crm --file ${file ?? '-'}`, refusal);
     parts = all.values();
   }
   const state: ScriptState = { status: 0, isOnWrongCib: false, hasCommitted: false };
@@ -141,13 +135,13 @@ async function isHarmless(session: Session, line: string): Promise<boolean> {
 async function stopOnWrongCib(session: Session, line: string): Promise<number> {
   const masked = maskLine(session, await targetOf(session.level, line));
   const problem = 'script stopped: the switch to a shadow copy failed, so this line would act on the live CIB';
-  return refuse(session, `crm ${masked()}`, problem, 'refused');
+  return refuse(session, `crm ${masked()}`, new CibError('ECANCELED', problem));
 }
 
-async function refuse(session: Session, request: string, problem: string, reason: Reason): Promise<number> {
+async function refuse(session: Session, request: string, problem: CibError): Promise<number> {
   const { status } = await runImplicit(session, request, async () => {
-    session.answer?.failWith(reason);
-    session.say('error', problem);
+    session.answer?.failWith(problem);
+    for (const text of [problem.message, ...problem.details]) session.say('error', text);
     return { ok: false, status: 1 };
   });
   return status;

@@ -2,6 +2,7 @@
 
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
+import type { Impact } from '../../lib/editing/impact.js';
 import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
 import { warnOfLostComment } from '../levels/commit-words.js';
@@ -35,17 +36,25 @@ export async function commitObserved(
   return committed;
 }
 
-/** Adds to a reviewer what the trial and the verdict need. A dry run applies the safeguards at its end. */
+/** @throws CibError if --rollback-on-failure cannot judge the change, or would only roll it back */
+async function refuseAsTrial(edits: Edits, impact: Impact | undefined, client: CibClient, now: Date): Promise<void> {
+  const { refusePlannedOutage, whyNoTrial } = await import('../../lib/outcome/trial.js');
+  const reason = whyNoTrial(edits, impact);
+  const refusal = `--rollback-on-failure cannot cover this change: ${reason}; nothing was changed (use --follow)`;
+  if (reason) throw new CibError('ENOTSUP', refusal);
+  if (impact) await refusePlannedOutage(edits, impact, client, now.getTime());
+}
+
+/** Adds to a reviewer what the trial and the verdict need. A dry run applies the other safeguards at its end. */
 function observing(session: Session, client: CibClient, reviewer: Reviewer): Reviewer {
   const { backend } = client;
   const { change, options, previews } = session;
-  const isTrial = options.rollbackOnFailure && !previews && isGuarded(session, backend === 'shadow');
+  const isTrial = options.rollbackOnFailure && isGuarded(session, (client.original ?? client).backend === 'shadow');
   const plannedTrial: Reviewer['planned'] = async (impact, edits) => {
-    const { refusePlannedOutage, whyNoTrial } = await import('../../lib/outcome/trial.js');
-    const reason = whyNoTrial(edits, impact);
-    const refusal = `--rollback-on-failure cannot cover this change: ${reason}; nothing was changed (use --follow)`;
-    if (reason) throw new CibError('ENOTSUP', refusal);
-    if (impact) await refusePlannedOutage(edits, impact, client, session.now().getTime());
+    await refuseAsTrial(edits, impact, client, session.now()).catch((error: unknown) => {
+      if (previews && error instanceof CibError) previews.trialRefusal = error;
+      throw error;
+    });
     return reviewer.planned?.(impact, edits);
   };
   // A line that commits twice is judged by its first plan.

@@ -1,3 +1,4 @@
+import type { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { PreviewClient } from '../../lib/clients/cib/preview.js';
 import type { Safeguards } from '../../lib/editing/transaction.js';
@@ -11,6 +12,8 @@ export class Previews {
   readonly copies = new Map<string, PreviewClient>();
   /** Those of a script to the cluster. */
   commits: ScriptCommits | undefined;
+  /** Why `--rollback-on-failure` has refused a commit. */
+  trialRefusal: CibError | undefined;
 
   async open(shadow: string | undefined, connect: () => Promise<CibClient>, now: () => Date): Promise<CibClient> {
     const { PreviewClient } = await import('../../lib/clients/cib/preview.js');

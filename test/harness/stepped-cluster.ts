@@ -22,6 +22,7 @@ import { schedule } from '../../lib/scheduler/schedule.js';
 import { SimulatedCluster } from '../../lib/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../lib/simulation/transition.js';
 import type { Waiter } from '../../lib/waiting/waiting.js';
+import { runScript } from '../../shell/batch.js';
 import { parseCommandLine } from '../../shell/options.js';
 import { capture, runEmbedded } from '../../tools/embedded.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
@@ -123,7 +124,7 @@ export class SteppedCluster {
     };
     const { daemons } = this;
     if (program === 'crm') {
-      const { options, words } = parseCommandLine(args);
+      const { options, words, file } = parseCommandLine(args);
       const { run, output, result, session } = bench(this.directory, {
         env: { ...env, CIB_file: '' },
         options: { ...options, settings: [['core.ignore_missing_metadata', 'yes'], ...(options.settings ?? [])] },
@@ -131,6 +132,7 @@ export class SteppedCluster {
         outside: { sleep, daemons, currentDc: async () => 'n1', cib: async () => client },
       });
       session.prompter = prompter;
+      if (file !== undefined) return { status: await runScript(session, file), output: output() };
       return {
         status: (await run(words.join(' '))) ? 0 : result().isFailedChange ? result().status : 1,
         output: output(),

@@ -66,3 +66,20 @@ t.test('--if-plan refuses a script with two commits before the first', async (t)
     saved: /Stopped/,
   });
 });
+
+t.test("verify fails a script only for a problem of the script's own edits", async (t) => {
+  const typo = '<meta_attributes id="m"><nvpair id="s" name="resource_stickiness" value="1"/></meta_attributes>';
+  const cib = SMALL.replace('<operations>', `${typo}<operations>`);
+  for (const [script, status, prints] of [
+    ['configure; primitive a Dummy; verify; commit', 0, /WARNING: .*resource_stickiness/],
+    ['configure; primitive a Dummy meta is_managed=false; verify; commit', 1, /ERROR: .*is_managed/],
+    ['configure; verify', 1, /ERROR: .*resource_stickiness/],
+  ] as const) {
+    const directory = t.testdir();
+    const { session, output, saved } = bench(directory, { cib });
+    writeFileSync(`${directory}/script`, script.replaceAll('; ', '\n'));
+    t.equal(await runScript(session, `${directory}/script`), status, script);
+    t.match(output(), prints);
+    t.equal(saved().includes('id="a"'), status === 0);
+  }
+});

@@ -9,7 +9,7 @@ export const VERIFY = command({
   summary: 'Check the configuration',
   help:
     'Validates the configuration against its schema, checks references and ordering cycles, and checks parameters and timeouts against ' +
-    'agent metadata. `commit` runs the same checks on changed objects.\n\nIt also names common mistakes, with a code in brackets. This advice does not change the exit status, and the option core.ignore_advice turns it off by code.',
+    'agent metadata. `commit` runs the same checks on changed objects. In a script with staged edits, it fails only if their commit would, and warns of older problems.\n\nIt also names common mistakes, with a code in brackets. This advice does not change the exit status, and the option core.ignore_advice turns it off by code.',
   effect: 'reads',
   grammar: nothing,
   async run(_, session) {
@@ -20,12 +20,17 @@ export const VERIFY = command({
     const checks = { ...(await checkSettings(session)), notes: { ignored: ignoredAdvice(session.env) } };
     const transaction = new Transaction(client, workspace, { checks, now: session.now });
     const { violations, findings, notes = [], accepted } = await transaction.verifyAll();
+    // A failure would discard a script's edits, so it must be one that their commit would have too.
+    const isExcused = !accepted && session.line > 0 && workspace.isChanged && (await transaction.verify()).accepted;
+    const problems = [...violations, ...findings].map((each) =>
+      isExcused ? { ...each, level: 'warning' as const } : each,
+    );
     // A missing monitor is often intended.
     const advice = notes.map(
       (note) => ({ ...note, level: note.code === 'resource-unmonitored' ? 'info' : 'warning' }) as const,
     );
-    const messages: Message[] = [...violations, ...findings, ...advice];
-    const failed = !accepted || session.conflict !== undefined;
+    const messages: Message[] = [...problems, ...advice];
+    const failed = !(accepted || isExcused) || session.conflict !== undefined;
     return {
       messages: [...messages, ...verdictOf(session, failed, messages)],
       failed,

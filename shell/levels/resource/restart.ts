@@ -1,8 +1,8 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { liveSource } from '../../../lib/clients/cib/client.js';
-import { restartResources } from '../../../lib/editing/holds.js';
+import { type CibClient, liveSource } from '../../../lib/clients/cib/client.js';
+import { checkHold, restartResources } from '../../../lib/editing/holds.js';
 import type { Operation } from '../../../lib/editing/operations.js';
 import {
   activeNodes,
@@ -57,13 +57,24 @@ function requireManaged(cluster: Cluster, ids: readonly string[]): void {
   }
 }
 
+/**
+ * A dry run writes no hold, so it tries one on the cluster. That lacks what earlier lines of a script have created.
+ * @throws CibError `EACCES`
+ */
+async function checkPermission({ original }: CibClient, ids: readonly string[]): Promise<void> {
+  if (!original) return;
+  await checkHold(original, ids).catch((error: unknown) => {
+    if (!(error instanceof CibError) || error.code === 'EACCES') throw error;
+  });
+}
+
 /** @returns the problems, a line each */
 async function restart(session: Session, ids: readonly string[]): Promise<string[]> {
   if (ids.length === 0) return [];
   const client = await session.cib();
   let problems: string[] | undefined;
   const send = async (reviewed: Element | undefined): Promise<void> => {
-    if (session.previews) return;
+    if (session.previews) return checkPermission(client, ids);
     if (!problems) session.say('info', `ordering ${ids.join(', ')} to restart`);
     problems = [];
     const announce = (): undefined => {

@@ -132,3 +132,12 @@ t.test('--wait changes nothing for a user whose ACLs do not let it wait', async 
     t.match(await cluster.run(`crm -w ${line}`, { user: 'joe' }), { status: 1, output: 'read access to /cib' }, line);
   t.equal(cluster.configuration, before);
 });
+
+t.test('the dry run of a restart has the refusal of the ACLs', async (t) => {
+  const cluster = shop(t);
+  for (const line of ['role reader read cib', 'acl_target ann reader', 'property enable-acl=true'])
+    t.match(await cluster.run(`crm configure ${line}`), { status: 0 });
+  for (const option of ['', '--dry-run '])
+    t.match(await cluster.run(`crm ${option}resource restart web`, { user: 'ann' }), { status: 1, output: /denied/ });
+  t.match(await cluster.run('crm --dry-run resource restart web'), { status: 0 });
+});

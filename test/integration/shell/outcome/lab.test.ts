@@ -61,6 +61,16 @@ t.test('a copy keeps its edits after their rollback, and the script ends there',
   t.match(await sh('crm configure confirm'), { status: 1, output: /no change is awaiting/ });
 });
 
+t.test("a script's later commit may rely on a promotion that its first one causes", async (t) => {
+  const script = `primitive db ocf:pacemaker:Stateful; clone dbs db meta promotable=true; commit
+    primitive vip ocf:pacemaker:Dummy; colocation with-db inf: vip dbs:Promoted; commit`;
+  const { status, output } = await sh(
+    `crm --rollback-on-failure configure <<END\n${script.replaceAll('; ', '\n')}\nEND`,
+  );
+  t.equal(status, 0, output);
+  t.match(await sh('crm expect vip started --timeout 0; crm -w configure delete vip db'), { status: 0 });
+});
+
 t.test('a resource that is installed on no node has failed', async (t) => {
   t.match(await sh('crm --rollback-on-failure configure primitive new ocf:own:Server params config=absent'), {
     status: 3,

@@ -1,0 +1,32 @@
+/** A safeguard judges a whole script before its first write. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { shop } from './cluster.js';
+
+const FIRST = 'resource meta other set priority 1';
+
+/** A safeguard, the lines after the first, and the refusal. */
+const CASES: readonly (readonly [option: string, lines: string, refusal?: RegExp])[] = [
+  ['--no-interrupt', 'resource stop web', /would interrupt web \(line 2\); nothing was changed/],
+  ['--no-interrupt', 'configure; set db.params.fake 1', /would interrupt db, web \(the end of the script\)/],
+  ['--no-interrupt', 'configure save FILE; resource stop web', /would interrupt web \(line 3\)/],
+  ['--no-interrupt', 'cluster stop', /line 2: --no-interrupt cannot cover/],
+  ['--no-interrupt', 'cib new s; node; fence n2', /line 4: --no-interrupt cannot cover/],
+  ['--no-interrupt', 'resource meta web set priority 2'],
+  ['--no-interrupt', 'quit; resource stop web'],
+  ['--rollback-on-failure', 'node standby n1 reboot', /line 2: --rollback-on-failure cannot cover/],
+  ['--rollback-on-failure', 'configure location nowhere db rule -inf: defined #uname', /line 2: .* leave db, web down/],
+];
+
+for (const [option, lines, refusal] of CASES)
+  t.test(`${option}: ${lines}`, async (t) => {
+    const cluster = shop(t);
+    const file = join(t.testdirName, 'script');
+    writeFileSync(file, [FIRST, ...lines.replace('FILE', `${file}.crm`).split('; ')].join('\n'));
+    const before = cluster.configuration;
+    const { status, output } = await cluster.run(`crm ${option} -f ${file}`);
+    t.equal(status, refusal ? 1 : 0, output);
+    if (refusal) t.match(output, refusal);
+    t.equal(cluster.configuration === before, refusal !== undefined);
+  });
