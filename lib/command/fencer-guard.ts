@@ -6,6 +6,7 @@ import { queryCib } from '../clients/cib/find.js';
 import type { Fencer } from '../clients/fencer/fencer.js';
 import { withClient } from '../clients/with-client.js';
 import { systemClock } from '../os/time/clock.js';
+import { refuseWithCopy } from './live-notice.js';
 
 const READ_TIMEOUT_MS = 5000;
 const USE_FORCE = 'nothing was changed (use --force to override)';
@@ -38,21 +39,16 @@ export async function refuseOnline(env: ClientEnvironment, program: string, targ
 
 /** Its `fence` and `confirm` throw CibError `EPERM` for a request that is probably a mistake. */
 export function guardedFencer(fencer: Fencer, env: ClientEnvironment, program: string): Fencer {
-  const refuseShadow = (target: string): void => {
-    if (!env.CIB_shadow) return;
-    throw new CibError(
-      'EPERM',
-      `shadow copy ${env.CIB_shadow} is in use, but this would act on the live node ${target}; ${USE_FORCE}`,
-    );
-  };
+  const refuseCopy = (target: string): Promise<void> =>
+    refuseWithCopy(env, program, `act on the live node ${target}`, '--force');
   return {
     ...fencer,
     async fence(request) {
-      refuseShadow(request.target);
+      await refuseCopy(request.target);
       return fencer.fence(request);
     },
     async confirm(target) {
-      refuseShadow(target);
+      await refuseCopy(target);
       await refuseOnline(env, program, target);
       return fencer.confirm(target);
     },

@@ -1,4 +1,4 @@
-import { ignoreCibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { ClientEnvironment } from '../clients/cib/client.js';
 
 /**
@@ -18,4 +18,22 @@ export async function copyInUse(env: ClientEnvironment, program: string): Promis
 export async function liveNotice(env: ClientEnvironment, program: string): Promise<string | undefined> {
   const copy = await copyInUse(env, program);
   return copy && `${copy} is in use, but this command acts on the live cluster`;
+}
+
+/**
+ * A user who works on a copy probably means to rehearse.
+ * @param act such as `stop the live node n1`
+ * @param force the options that override the refusal, if any do
+ * @throws CibError `EPERM` if a copy is in use
+ */
+export async function refuseWithCopy(
+  env: ClientEnvironment,
+  program: string,
+  act: string,
+  force?: string,
+): Promise<void> {
+  const copy = await copyInUse(env, program);
+  if (!copy) return;
+  const remedy = `select the live CIB first${force ? `, or use ${force} to override` : ''}`;
+  throw new CibError('EPERM', `${copy} is in use, but this would ${act}; nothing was changed (${remedy})`);
 }

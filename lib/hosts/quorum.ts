@@ -63,18 +63,29 @@ function nodesLosingQuorum(views: ReadonlyMap<string, QuorumView>, change: (tall
 const lossText = (action: string, losers: readonly string[]): string | undefined =>
   losers.length > 0 ? `${action} would leave ${losers.join(', ')} without quorum` : undefined;
 
-/** Describes the loss of quorum that stopping these nodes would cause, if any. */
-export async function lossByStopping(engine: HostEngine, nodes: readonly string[]): Promise<string | undefined> {
+export interface QuorumRisk {
+  readonly text: string;
+  /** False if a node does not report its votes. */
+  readonly isCertain: boolean;
+}
+
+/** Describes the loss of quorum that stopping these nodes would or may cause, if any. */
+export const lossByStopping = async (engine: HostEngine, nodes: readonly string[]): Promise<string | undefined> =>
+  (await riskOfStopping(engine, nodes))?.text;
+
+export async function riskOfStopping(engine: HostEngine, nodes: readonly string[]): Promise<QuorumRisk | undefined> {
   const views = await viewsOf({ ...engine, isForced: false }, nodes).catch((error) =>
     error instanceof UnknownVotes ? error : Promise.reject(error),
   );
-  if (views instanceof UnknownVotes) return `${views.message}, so stopping ${nodes.join(', ')} may cost quorum`;
+  if (views instanceof UnknownVotes)
+    return { text: `${views.message}, so stopping ${nodes.join(', ')} may cost quorum`, isCertain: false };
   // By id, since a node's name in Corosync may differ from its host name.
   const ids = [...views.values()].map(({ self }) => self);
-  return lossText(
+  const text = lossText(
     `Stopping ${nodes.join(', ')}`,
     nodesLosingQuorum(views, (tally) => withoutNodes(tally, ids)),
   );
+  return text === undefined ? undefined : { text, isCertain: true };
 }
 
 /** Describes the loss of quorum that a change of the votes would cause, if any. */

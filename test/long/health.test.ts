@@ -92,7 +92,7 @@ const STAGES: Record<string, Stage> = {
   },
 
   async 'a cluster from pcs cluster setup needs no ssh'(t, hosts) {
-    await hosts.each((host) => hosts.run(host, 'crm cluster stop'));
+    await hosts.each((host) => hosts.run(host, 'crm --force cluster stop'));
     await hosts.each((host) =>
       hosts.run(host, 'pcs cluster destroy --yes; echo hacluster:secret | chpasswd; systemctl start pcsd'),
     );

@@ -89,7 +89,7 @@ export const OPTIONS = {
     check: checkInteger,
     ...ADDITIONAL,
   }),
-  force: flag('Confirm a node that is online or unknown, or fence while CIB_shadow is set', ADDITIONAL),
+  force: flag('Confirm a node that is online or unknown, or fence while CIB_shadow or CIB_file is set', ADDITIONAL),
   'as-node-id': flag('Interpret the node as a Corosync node ID (with --last)', { short: 'n', ...ADDITIONAL }),
   tolerance: value('SECONDS', 'Skip fencing if the same action succeeded within this time', ADDITIONAL),
 } as const;

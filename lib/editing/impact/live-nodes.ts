@@ -6,8 +6,8 @@ import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { queryCib, requireVisibleRoot } from '../../clients/cib/find.js';
 import type { Environment } from '../../os/environment.js';
-import { HIDDEN_STATUS, type Impact } from './impact.js';
-import type { NodeCommand } from './nodes.js';
+import { HIDDEN_STATUS } from './impact.js';
+import type { NodeCommand, NodePrediction } from './nodes.js';
 import { scheduleConfigured, unknownImpact } from './predict.js';
 
 /** An operator must be able to stop or fence a node while a daemon hangs. */
@@ -19,8 +19,7 @@ interface NodePlanContext {
   cib(): Promise<CibClient>;
 }
 
-export interface NodePlan {
-  readonly impact: Impact;
+export interface NodePlan extends NodePrediction {
   /** The command's nodes, as the CIB spells them. */
   readonly nodes: readonly string[];
   /** The cluster before the command. Undefined if it could not be read, so that the impact is unknown. */
@@ -30,14 +29,14 @@ export interface NodePlan {
 export async function planOnNodes(context: NodePlanContext, command: NodeCommand): Promise<NodePlan> {
   const { withTimeLimit } = await import('../../clients/abort.js');
   const { votesOf } = await import('../../prediction/start.js');
-  const { impactOnNodes } = await import('./nodes.js');
+  const { predictOnNodes } = await import('./nodes.js');
   try {
     const cib = await withTimeLimit(READ_TIMEOUT_MS, async () => queryCib(await context.cib()));
     if (!requireVisibleRoot(cib).child('status')) throw new CibError('EACCES', HIDDEN_STATUS);
     const present = await scheduleConfigured(cib, context.now().getTime());
     const votes = await withTimeLimit(READ_TIMEOUT_MS, () => votesOf(context, present));
     const nodes = command.nodes.map((name) => findNode(present, name)?.name ?? name);
-    return { impact: impactOnNodes(present, command, votes), nodes, present };
+    return { ...predictOnNodes(present, command, votes), nodes, present };
   } catch (error) {
     return { impact: unknownImpact(error), nodes: command.nodes };
   }

@@ -26,6 +26,14 @@ export interface NodeCommand {
   readonly nodes: readonly string[];
 }
 
+export interface NodePrediction {
+  readonly impact: Impact;
+  /** The other nodes lose quorum, at least for a while. */
+  readonly takesQuorum?: boolean;
+  /** Describes the loss of quorum that outlasts a restart, if any. */
+  readonly lastingLoss?: string;
+}
+
 const isShutdown = ({ kind }: NodeCommand): boolean => kind === 'stop' || kind === 'restart';
 
 function eventOf(command: NodeCommand, node: Node): ClusterEvent {
@@ -39,10 +47,10 @@ function eventOf(command: NodeCommand, node: Node): ClusterEvent {
  * @param present the scheduler's result for the present CIB
  * @throws CibError `ENXIO` for an unknown node
  */
-export function impactOnNodes(present: Cluster, command: NodeCommand, votes: QuorumVotes | undefined): Impact {
+export function predictOnNodes(present: Cluster, command: NodeCommand, votes: QuorumVotes | undefined): NodePrediction {
   const named = command.nodes.map((name) => requireNode(present, name));
   const targets = isShutdown(command) ? named.filter(isReachable) : named;
-  if (targets.length === 0) return { effects: [], interrupts: false };
+  if (targets.length === 0) return { impact: { effects: [], interrupts: false } };
   const instances = primitivesOf(present).flatMap(instancesWithin);
   const abandoned = isShutdown(command)
     ? instances.filter(({ primitive, place }) => !primitive.managed && targets.includes(place))
@@ -64,8 +72,9 @@ export function impactOnNodes(present: Cluster, command: NodeCommand, votes: Quo
   // A stop of all nodes requests its outages.
   const isTotal = command.kind === 'stop' && away.members.length + away.fenced.length === 0;
   const outages = isTotal ? [] : lastingOutages(effects, present);
+  const ofQuorum = quorumNotices(present, away, command);
   const notices = [
-    ...quorumNotices(present, away, command),
+    ...ofQuorum,
     ...(command.kind === 'stop' && !isTotal ? targets.flatMap((node) => lockNotices(away.cluster, node)) : []),
     ...abandonedNotices(abandoned, command),
   ];
@@ -77,7 +86,13 @@ export function impactOnNodes(present: Cluster, command: NodeCommand, votes: Quo
     ...(notices.length > 0 && { notices }),
     ...(stalled !== undefined && { stalled }),
   };
-  return withGroups(impact, present.cib, present.cib);
+  const isLost = command.kind === 'restart' && present.quorate && !course.at(-1)?.hasQuorum;
+  const names = targets.map(({ name }) => name).join(', ');
+  return {
+    impact: withGroups(impact, present.cib, present.cib),
+    takesQuorum: ofQuorum.length > 0,
+    ...(isLost && { lastingLoss: `${names} would not regain quorum after the restart` }),
+  };
 }
 
 function requireNode(cluster: Cluster, name: string): Node {

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { controllerNodeName } from '../../../lib/command/daemons.js';
+import { refuseWithCopy } from '../../../lib/command/live-notice.js';
 import { nodeSections } from '../../../lib/hosts/corosync/edit.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { labelsOf } from '../../../lib/hosts/corosync/nodes.js';
@@ -62,6 +63,8 @@ export const CRASH_TEST = command({
     if (options.fence === undefined && isLab(session.env)) {
       throw new CibError('ENOTSUP', "not available in a lab: use 'crm lab kill', 'freeze' or 'cut'");
     }
+    // A script needs --force anyway, so that does not override this.
+    await refuseWithCopy(session.env, 'crm', 'crash a live node');
     const services = servicesBy(await session.runner());
     for (const service of ['corosync', 'pacemaker', ...(kill === 'sbd' ? ['sbd'] : [])]) {
       if (!(await isActive(services, undefined, service))) {
@@ -78,7 +81,7 @@ async function confirm(session: Session, { force }: Options, consequence: string
   return force || session.options.force || session.ask(`${consequence} Run?`);
 }
 
-/** A shadow copy or a file does not show the recovery. */
+/** A file does not show the recovery. */
 async function withRecovery(session: Session, cause: () => Promise<void>): Promise<CommandResult<never>> {
   await excuseDrill(await session.cib(), session.now());
   if ((await session.cib()).backend === 'live')

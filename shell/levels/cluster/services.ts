@@ -1,11 +1,12 @@
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
+import { refuseWithCopy } from '../../../lib/command/live-notice.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import { QDEVICE, type Unit, unitsToStart, unitsToStop } from '../../../lib/corosync/stack.js';
 import { runOperation, type Step, waitUntil } from '../../../lib/hosts/driver.js';
 import { ifReachable, nodeError, onEach } from '../../../lib/hosts/fanout.js';
 import { corosyncNodes } from '../../../lib/hosts/members.js';
-import { lossByStopping } from '../../../lib/hosts/quorum.js';
+import { riskOfStopping } from '../../../lib/hosts/quorum.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { type Fanout, startStep, stopSteps } from '../../../lib/hosts/steps/stack.js';
 import { isLab } from '../../../lib/os/lab.js';
@@ -175,10 +176,12 @@ async function stop(session: Session, run: NodeRun, kind: 'stop' | 'restart' = '
     const units = await unitsToStop(async (unit) => !isStopped(await setup.services.state(node, unit)));
     return units.length > 0;
   });
+  if (pending.length > 0 && !setup.isForced && !setup.isDryRun)
+    await refuseWithCopy(session.env, 'crm', `${kind} the live cluster on ${pending.join(', ')}`, '--force');
   if (!setup.isForced) await waitForDc(run);
   const { commandOnHosts, followingStop, reviewStop } = await import('./stop-plan.js');
   const command = commandOnHosts(session, kind, pending);
-  const plan = await reviewStop(session, setup, command, await lossByStopping(setup, pending));
+  const plan = await reviewStop(session, setup, command, await riskOfStopping(setup, pending));
   await followingStop(session, setup, command, plan, async () => {
     await run.perform('stopped', pending, stopSteps(setup, pending, run.fanout));
     if (kind === 'restart') await start(run, true);
@@ -238,7 +241,7 @@ export const START = command({
 export const STOP = command({
   name: 'stop',
   summary: 'Stop the cluster on nodes',
-  help: 'Defaults to the local node. Its resources are moved or stopped first, except unmanaged ones. `--dry-run` shows that plan, and `crm --follow` gives a verdict. The prompt asks if a service would stay down. If the other nodes would lose quorum, it asks on a terminal, and warns in a script.',
+  help: 'Defaults to the local node. Its resources are moved or stopped first, except unmanaged ones. `--dry-run` shows that plan, and `crm --follow` gives a verdict. The prompt asks if a service would stay down. If the other nodes would lose quorum, it asks on a terminal, and a script needs `--force`. It also needs that while a shadow copy or a CIB file is in use.',
   examples: ['stop', 'stop --all'],
   effect: hostEffect,
   grammar: nodeChoice(),
@@ -249,7 +252,7 @@ export const STOP = command({
 export const RESTART = command({
   name: 'restart',
   summary: 'Restart the cluster on nodes',
-  help: 'Defaults to the local node. It has a plan and a verdict, as `stop` has.',
+  help: 'Defaults to the local node. It has the plan, the verdict and the refusals of `stop`. A script also needs `--force` if the nodes could not regain quorum, as when the only other node is down.',
   effect: hostEffect,
   grammar: nodeChoice(),
   skill: 'administrator',

@@ -6,6 +6,8 @@ import { ownNameIn } from '../../../lib/clients/node/own-name.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import type { NodeCommand, NodePlan } from '../../../lib/editing/impact.js';
 import { configurationText } from '../../../lib/hosts/corosync/file.js';
+import type { QuorumRisk } from '../../../lib/hosts/quorum.js';
+import { refuseUnlessForced } from '../../../lib/hosts/refusal.js';
 import type { Setup } from '../../../lib/hosts/setup.js';
 import { ResultLog } from '../../../lib/outcome/result-log.js';
 import { ClusterAccess } from '../../../lib/patching/cluster.js';
@@ -35,23 +37,33 @@ export const commandOnHosts = (session: Session, kind: NodeCommand['kind'], host
 const leavesNodes = ({ present, nodes }: NodePlan): boolean =>
   present !== undefined && membersOf(present).some((node) => isReachable(node) && !nodes.includes(node.name));
 
+/** Without quorum, services stop and sbd resets its node. A cluster that has neither loses nothing. */
+const needsQuorum = ({ present }: NodePlan): boolean =>
+  !present || present.options.haveWatchdog || present.resources.some(({ fenceDevice }) => !fenceDevice);
+
 /**
- * Shows the plan, and asks if quorum would be lost or, at the prompt, if a service would stay down.
- * @param loss of quorum, as the nodes' votes show it
+ * Shows the plan. It asks if quorum would be lost, which refuses a script, and at the prompt if a service would stay down.
+ * @param risk to quorum, as the nodes' votes show it
  * @returns undefined for a forced command that needs no plan
- * @throws CibError `ECANCELED`
+ * @throws CibError `ECANCELED` or `EBUSY`
  */
 export async function reviewStop(
   session: Session,
   { isForced, isDryRun, warn }: Setup,
   command: NodeCommand,
-  loss: string | undefined,
+  risk: QuorumRisk | undefined,
 ): Promise<NodePlan | undefined> {
   const isNeeded = command.nodes.length > 0 && (!isForced || isDryRun || session.options.follow);
   const plan = isNeeded ? await nodePlan(session, command) : undefined;
   const outages = plan?.impact.outages;
-  if (plan && (isDryRun || leavesNodes(plan) || plan.impact.notices)) showNodePlan(session, plan, isDryRun);
-  if (loss !== undefined) warn(loss);
+  const loss = plan?.lastingLoss ?? risk?.text;
+  // A node whose Corosync hangs must be able to stop, unless the CIB shows that its vote is needed.
+  const isLost = plan && (plan.lastingLoss !== undefined || risk?.isCertain || plan.takesQuorum) && needsQuorum(plan);
+  if (plan && (isDryRun || leavesNodes(plan) || outages || plan.impact.notices)) showNodePlan(session, plan, isDryRun);
+  if (loss !== undefined && isLost && !session.canAsk && !isDryRun) {
+    const all = command.kind === 'stop' ? ', stop the whole cluster with --all' : '';
+    refuseUnlessForced({ isForced, warn }, loss, `start the missing nodes first${all}`);
+  } else if (loss !== undefined) warn(loss);
   const asks = (loss !== undefined && session.canAsk) || (outages && session.prompter && !isForced);
   const question = questionAbout({ effects: [] }, { outages: outages ?? [], interruptions: [] });
   if (asks && !isDryRun && !(await session.ask(question))) throw new CibError('ECANCELED', 'No node was stopped');

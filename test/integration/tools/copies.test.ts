@@ -35,6 +35,16 @@ const CONFINED = [
   'crm_standby -N node1 -l reboot -v on',
   'pcs node standby node1',
 ];
+const REFUSED = [
+  'crm cluster stop',
+  'crm cluster restart',
+  'crm -F cluster crash_test --fence-node node1',
+  'pcs cluster stop',
+  'pcs cluster kill',
+  'pcs stonith fence node1',
+  'pcs stonith confirm node1 --force',
+  'stonith_admin --reboot node1',
+];
 const ANNOUNCED = [
   'attrd_updater -n k -U 3',
   'stonith_admin --history node1 --cleanup',
@@ -74,6 +84,11 @@ timeout 60 sh -c 'until [ $(${FAIL_COUNT}) = 2 ]; do :; done'; crm cib new s; ci
   for (const [at, copy] of COPIES.entries()) {
     const { output } = await sh(`set +e -x; export ${copy}; ${orders[at]?.join('; ')}`);
     t.equal(await liveState(), before, copy, { output });
+  }
+  for (const copy of COPIES) {
+    for (const line of REFUSED)
+      t.match(await sh(`${copy} ${line}`), { status: /[1-9]/, output: /is in use, but this would/ }, `${copy} ${line}`);
+    t.equal(await liveState(), before, copy);
   }
   for (const copy of COPIES) {
     for (const line of ANNOUNCED) {

@@ -99,14 +99,17 @@ t.test('--dry-run changes nothing', async (t) => {
   }
 });
 
-t.test('a stop that costs quorum asks on a terminal, and warns in a script', async (t) => {
+t.test('a stop that costs quorum asks on a terminal, and needs force in a script', async (t) => {
   const layout = { members: NAMES, stopped: ['gamma'] };
   const said = /WARNING: Stopping host would leave beta without quorum/;
   const asked = new Site(directory, layout, { answers: [false] });
   t.match(await asked.shell.step('cluster stop'), { ok: false, said });
   t.same(asked.withQuorum(), ['beta', 'host']);
   const script = new Site(directory, layout);
-  t.match(await script.shell.step('cluster stop'), { ok: true, said });
+  for (const line of ['cluster stop', 'cluster restart', 'cluster disable --now'])
+    t.match(await script.shell.step(line), { ok: false, said: /leave beta without quorum: .*--force/ }, line);
+  t.same(script.withQuorum(), ['beta', 'host']);
+  t.match(await script.shell.step('--force cluster stop'), { ok: true, said });
   t.same(script.losses, ['host: systemctl,stop,corosync.service'], 'the oracle sees the loss');
 });
 

@@ -2,7 +2,7 @@
 
 import t, { type Test } from 'tap';
 import type { Element } from '../../../cib/xml/element.js';
-import { impactOnNodes } from '../../../lib/editing/impact/nodes.js';
+import { predictOnNodes } from '../../../lib/editing/impact/nodes.js';
 import { scheduleConfigured } from '../../../lib/editing/impact.js';
 import { Follower } from '../../../lib/outcome/follower.js';
 import type { Outcome } from '../../../lib/outcome/outcome.js';
@@ -42,7 +42,7 @@ async function fence(cluster: SteppedCluster, isStopped: boolean): Promise<Outco
   }
   const log = await ResultLog.open(client);
   const present = await scheduleConfigured(log.before, waiter.now().getTime());
-  const impact = impactOnNodes(present, { kind: 'reboot', nodes: ['n1'] }, undefined);
+  const impact = predictOnNodes(present, { kind: 'reboot', nodes: ['n1'] }, undefined).impact;
   const context = { ...waiter, attributes: () => Promise.reject(new Error('unused')) };
   const follower = await Follower.of(log, { impact, absent: ['n1'] }, context);
   if (isStopped) stateOf(cluster, 'n1').child('lrm')?.remove();

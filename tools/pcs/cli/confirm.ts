@@ -1,3 +1,4 @@
+import { refuseWithCopy } from '../../../lib/command/live-notice.js';
 import type { PcsContext } from './context.js';
 
 /**
@@ -15,3 +16,12 @@ export function requireYes(context: PcsContext, warning: string): void {
 
 /** On its own, --force is the old spelling of --yes, so it must not override another check as well. */
 export const isForcedBeyondYes = (context: PcsContext): boolean => context.has('force') && context.has('yes');
+
+/**
+ * For a command that stops or fences a node.
+ * @throws CibError if `CIB_shadow` or `CIB_file` selects a copy, unless the command is forced
+ */
+export async function requireLiveCib(context: PcsContext, act: string, needsYes = false): Promise<void> {
+  if (needsYes ? isForcedBeyondYes(context) : context.has('force')) return;
+  await refuseWithCopy(context.env, 'pcs', act, needsYes ? 'both --yes and --force' : '--force');
+}

@@ -231,7 +231,9 @@ export const CLUSTER: Noun = {
       run: withoutArguments(destroy),
     },
     kill: {
-      help: 'Kill all cluster daemons on this host. The other nodes will fence it.',
+      syntax: '[--force]',
+      help: 'Kill all cluster daemons on this host. The other nodes will fence it. While CIB_shadow or CIB_file is set, this needs --force.',
+      options: ['force'],
       run: withoutArguments(killCluster),
     },
     certkey: {

@@ -13,6 +13,7 @@ import { reasonOn } from '../../../lib/os/processes/host-error.js';
 import { PATHS } from '../../../lib/pcsd/host.js';
 import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
 import type { PcsResult } from '../cli/command.js';
+import { requireLiveCib } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { waitSeconds } from '../cli/wait.js';
@@ -145,6 +146,7 @@ function failIfUnreachable(failure: string, unreachable: Unreachable, ...advice:
 
 export async function stop(words: readonly string[], context: PcsContext): Promise<PcsResult | undefined> {
   const targets = { ...parseTargets(words, context), takesLock: false };
+  if (!context.has('dry-run')) await requireLiveCib(context, 'stop the live cluster');
   if (!context.has('force')) await checkQuorum(context, targets);
   const only = COMPONENTS.filter((name) => context.has(name));
   const { dryRunOnNodes, warnOfOutages } = await import('../cli/node-plan.js');
@@ -251,6 +253,7 @@ const DAEMONS = [
 
 /** `pcs cluster kill`. A daemon that is not running is not an error. */
 export async function killCluster(context: PcsContext): Promise<void> {
+  await requireLiveCib(context, 'kill the live cluster on this node');
   // Lab nodes share a host, so killall would hit the other nodes too.
   const lab = labOf(context);
   if (lab) return killPrograms(lab.nodeDirectory(ownName(context)), DAEMONS);

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { PATHS } from '../../../lib/pcsd/host.js';
+import { requireLiveCib } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { requestOrReport } from '../pcsd/client.js';
 import { sendFiles } from '../pcsd/files.js';
@@ -65,6 +66,7 @@ export async function releaseHosts(context: PcsContext, names: readonly string[]
     );
     return;
   }
+  await requireLiveCib(context, `stop the live node ${names.join(', ')}`);
   await runServiceCommands(context, hosts, ['stop', 'disable']);
   const files = { 'pacemaker_remote authkey': { type: 'pcmk_remote_authkey' } };
   await requestOrReport(context, hosts, 'remove_file', { data_json: JSON.stringify(files) });

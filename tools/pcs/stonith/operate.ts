@@ -54,7 +54,7 @@ const dryRun = async (context: PcsContext, command: NodeCommand): Promise<PcsRes
 export const fence: PcsCommand = {
   actsLive: true,
   syntax: '<node> [--off] [--force]',
-  help: 'Fence a node: reboot it, or power it off with --off. While CIB_shadow is set, this needs --force.',
+  help: 'Fence a node: reboot it, or power it off with --off. While CIB_shadow or CIB_file is set, this needs --force.',
   options: ['off', 'force', 'dry-run'],
   async run([node, ...more], context): Promise<PcsResult | undefined> {
     if (node === undefined || more.length > 0) throw new Refused('must specify one (and only one) node to fence');

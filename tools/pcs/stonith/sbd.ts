@@ -6,7 +6,7 @@ import { checkNewDisks, identityOf, usesDisk } from '../../../lib/hosts/sbd/disk
 import { fencingDisks } from '../../../lib/hosts/steps/cib.js';
 import { accessTo } from '../../../lib/pcsd/host.js';
 import { type Noun, type PcsCommand, type PcsResult, withoutArguments } from '../cli/command.js';
-import { requireYes } from '../cli/confirm.js';
+import { requireLiveCib, requireYes } from '../cli/confirm.js';
 import type { PcsContext } from '../cli/context.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { pair, pairs } from '../cli/words.js';
@@ -81,7 +81,8 @@ const setup: PcsCommand = {
 const MESSAGES = ['test', 'reset', 'off', 'crashdump', 'exit', 'clear'];
 
 const message: PcsCommand = {
-  syntax: '<device-path> <node> <message-type>',
+  syntax: '<device-path> <node> <message-type> [--force]',
+  options: ['force'],
   help: `Write a message to a node's slot on an SBD device: ${MESSAGES.join(', ')}.`,
   async run([device = '', node = '', type, ...more], context) {
     if (type === undefined || more.length > 0) throw new CommandLineError();
@@ -90,6 +91,7 @@ const message: PcsCommand = {
     if (missing.length > 0) reports.error(missingOptions(missing));
     if (!oneOf(MESSAGES).fits(type)) reports.error(wrongValue('message', type, MESSAGES));
     reports.check();
+    if (type !== 'test' && type !== 'clear') await requireLiveCib(context, `act on the live node ${node}`);
     const { status, stderr } = await localRunner(context).run(undefined, ['sbd', '-d', device, 'message', node, type]);
     if (status !== 0) {
       throw new Refused(`Unable to set message '${type}' for node '${node}' on device '${device}': ${stderr}`);
@@ -154,6 +156,7 @@ const testWatchdog: PcsCommand = {
       context,
       'This operation is expected to force-reboot this system without following any shutdown procedures',
     );
+    await requireLiveCib(context, 'reset this host', true);
     reports.info('System will reset shortly');
     const argv = ['sbd', 'test-watchdog', ...(path === undefined ? [] : ['-w', path])];
     const { status, stdout, stderr } = await localRunner(context).run(undefined, argv);

@@ -45,8 +45,9 @@ t.test('the prompt asks before an outage', { skip: !haveTerminals() && NO_TERMIN
   t.match(await terminal.dialogue(['n\r', /stopped[\s\S]*# $/]), /No node was stopped/);
 });
 
-t.test('a script is warned, and not asked', async (t) => {
+t.test('a script is warned of an outage, and refused if quorum would be lost', async (t) => {
   t.match(await sh('crm cluster stop node3'), { status: 0, output: /WARNING: Lasting outage: ledger/ });
+  t.match(await sh('crm cluster stop node2'), { status: 1, output: /leave node1 without quorum.*--force/ });
   await restore();
 });
 

@@ -1,6 +1,7 @@
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { impactOnNodes, type NodeCommand } from '../../../../lib/editing/impact/nodes.js';
+import { defaultVotes } from '../../../../lib/corosync/votes.js';
+import { type NodeCommand, predictOnNodes } from '../../../../lib/editing/impact/nodes.js';
 import { type Impact, impactText, predict } from '../../../../lib/editing/impact.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
 import { meta, primitive } from '../../../harness/cib.js';
@@ -21,7 +22,7 @@ const BASE: Situation = {
 
 function planOf(kind: NodeCommand['kind'], nodes: string, changes: Partial<Situation> = {}): Impact {
   const cluster = schedule(parseXml(cibOf({ ...BASE, ...changes })), { now: NOW });
-  return impactOnNodes(cluster, { kind, nodes: nodes.split(' ') }, undefined);
+  return predictOnNodes(cluster, { kind, nodes: nodes.split(' ') }, undefined).impact;
 }
 
 const linesOf = ({ effects }: Impact): string[] =>
@@ -89,7 +90,7 @@ t.test('a loss of quorum stops the services of the other nodes too', async (t) =
   for (const kind of ['stop', 'reboot', 'terminate'] as const) {
     const cib = parseXml(cibOf({ ...BASE, nodes: ['n1', '!n2', 'n3'] }));
     cib.child('status')?.child('node_state', '2')?.set('expected', 'down');
-    const plan = impactOnNodes(schedule(cib, { now: NOW }), { kind, nodes: ['n3'] }, undefined);
+    const plan = predictOnNodes(schedule(cib, { now: NOW }), { kind, nodes: ['n3'] }, undefined).impact;
     t.same(plan.outages?.toSorted(), ['ledger', 'mail', 'web'], kind);
     t.same(plan.notices, ['n1 will have no quorum (no-quorum-policy=stop)']);
   }
@@ -143,4 +144,18 @@ t.test('the end of maintenance mode says what was not monitored', async (t) => {
   t.match((await change({ ...cluster, ...node }, node)).notices, [/^the state of web, ledger was not/]);
   t.equal((await change({}, cluster)).notices, undefined);
   t.equal((await change(node, node)).notices, undefined);
+});
+
+t.test('a lone survivor would not regain quorum after its restart', async (t) => {
+  const lossOf = (kind: NodeCommand['kind'], peer: string, waitForAll: boolean) => {
+    const situation = { nodes: ['n1', peer], resources: sticky('web'), active: { web: 'n1' } };
+    const votes = { ...defaultVotes(['n1', 'n2']), twoNode: true, waitForAll };
+    return predictOnNodes(schedule(parseXml(cibOf(situation)), { now: NOW }), { kind, nodes: ['n1'] }, votes)
+      .lastingLoss;
+  };
+  t.equal(lossOf('restart', '!n2', true), 'n1 would not regain quorum after the restart');
+  t.same(
+    [lossOf('restart', 'n2', true), lossOf('restart', '!n2', false), lossOf('stop', '!n2', true)],
+    Array(3).fill(undefined),
+  );
 });
