@@ -7,7 +7,14 @@ export { mayBeMask, ownerOf, restoreSecrets } from './workspace/hidden.js';
 export * from './workspace/meta.js';
 export { nodeNamed, nodeNamesIn, nodesOf, remoteNodesIn, spelledAsIn } from './workspace/nodes.js';
 export * from './workspace/operations.js';
-export { isOnlyMember, type Remark, remove, removeLoneSets, removeWithMembers } from './workspace/remove.js';
+export {
+  isOnlyMember,
+  passConstrainedTags,
+  type Remark,
+  remove,
+  removeLoneSets,
+  removeWithMembers,
+} from './workspace/remove.js';
 export { rename, rewriteNames } from './workspace/rename.js';
 export { detectRename, revise, reviseThrough } from './workspace/revise.js';
 export { guardId, isGuardId, matchesPattern, probingLocations } from './workspace/unfinished.js';

@@ -136,7 +136,10 @@ export const CODES = {
     'error',
     'One colocation puts two resources together, and another apart. Both are mandatory.',
   ],
-  'constraint-without-effect': ['error', 'The only set of a colocation or order is not sequential, as in `( a b c )`.'],
+  'constraint-without-effect': [
+    'error',
+    'The only set of a colocation or order is not sequential, as in `( a b c )`, or a resource is ordered after itself.',
+  ],
   'remote-in-group': ['warning', 'A remote connection is in a group, so its node stops with every earlier member.'],
 
   // Changes

@@ -1,6 +1,8 @@
 /** Colocations and orders that relate no resources. */
+
+import { RESOURCES } from '../../../cib/document/elements.js';
 import { booleanValue } from '../../../cib/options/boolean.js';
-import { constraintView, sectionIn } from '../../../cib/view/view.js';
+import { actionsOf, constraintView, sectionIn } from '../../../cib/view/view.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import { type CheckFinding, findingOn } from './finding.js';
 import { mayBePromoted } from './references.js';
@@ -34,4 +36,15 @@ export function checkColocatedRoles({ id, element }: ConfiguredObject, { workspa
     const problem = `${resource} is not promotable and never has the role ${role}, so the resources are not placed as written: remove that role`;
     return { ...findingOn(id, 'colocation-without-effect', problem), word: resource, isIncomplete: true };
   });
+}
+
+/** A tag or template stands for several resources, so it can be ordered after itself. */
+export function checkSelfOrder({ id, element }: ConfiguredObject, { workspace }: ObjectScope): CheckFinding[] {
+  const order = constraintView(element);
+  const { dependent, primary } = order;
+  const [first, then] = actionsOf(order);
+  const kind = dependent.id === primary.id && first === then && workspace.findResource(primary.id)?.element.name;
+  if (!kind || !RESOURCES.has(kind)) return [];
+  const problem = `this order has no effect, because it orders ${primary.id} after itself: name two resources`;
+  return [{ ...findingOn(id, 'constraint-without-effect', problem), word: primary.id }];
 }

@@ -17,7 +17,7 @@ import { type CheckFinding, finding } from './finding.js';
 import { harmFindings } from './harms/change.js';
 import { healthFindings } from './health.js';
 import { heuristicsFindings } from './heuristics.js';
-import { checkColocatedRoles, checkLoneSet } from './idle-constraints.js';
+import { checkColocatedRoles, checkLoneSet, checkSelfOrder } from './idle-constraints.js';
 import { checkIgnored } from './ignored.js';
 import { withInheritedAsWarnings } from './inherited.js';
 import { lockoutFindings } from './lockout.js';
@@ -81,6 +81,7 @@ const OBJECT_CHECKS: readonly ObjectCheck[] = [
   { run: checkColocatedRoles, elements: ['rsc_colocation'], when: ({ isLocal }) => !isLocal },
   { run: checkContradiction, elements: ['rsc_colocation'], when: ({ isLocal }) => !isLocal },
   { run: checkLoneSet, elements: ['rsc_colocation', 'rsc_order'] },
+  { run: checkSelfOrder, elements: ['rsc_order'] },
   { run: checkMisreadDurations },
   { run: checkDates },
   { run: checkOverriddenRules, when: ranksSets },

@@ -1,4 +1,5 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { DIGEST_TASKS } from '../../../cib/cluster/history/kept-digests.js';
 import { firstOf, groupBy } from '../../../cib/order/lists.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { type ResourceView, sectionIn, settingsOf } from '../../../cib/view/view.js';
@@ -14,10 +15,12 @@ const MAX_WARNINGS = 50;
 
 const listed = (names: readonly (string | undefined)[]): string => firstOf([...new Set(names)], MAX_LISTED);
 
-/** The scheduler counts the parameters of the start operation among those of the resource. */
+/** The scheduler counts the parameters of the last start, promotion, migration or probe among those of the resource. */
 const startParameters = ({ operations }: ResourceView): string =>
   operations
-    .flatMap(({ name, element }) => (name === 'start' ? settingsOf(element, 'instance_attributes').all : []))
+    .flatMap(({ name, intervalMs, element }) =>
+      DIGEST_TASKS.test(name) && !intervalMs ? settingsOf(element, 'instance_attributes').all : [],
+    )
     .map(({ name, value }) => `${name}=${value}`)
     .join();
 

@@ -1,4 +1,5 @@
 import { ATTRIBUTE_SETS } from '../../../cib/document/elements.js';
+import { isTemporary } from '../../../cib/merge/holds.js';
 import { booleanValue } from '../../../cib/options/boolean.js';
 import { assign, plainPairs, resourceView, settingsOf, type Writer } from '../../../cib/view/view.js';
 import { Element, rootOf } from '../../../cib/xml/element.js';
@@ -37,6 +38,40 @@ export function membersWith(holder: Element, name: string): Element[] {
   return (group?.elements('primitive') ?? []).filter(
     (member) => settingsOf(member, 'meta_attributes').usual(name) !== undefined,
   );
+}
+
+/** The settings by which an operator stops a resource, or keeps the cluster away from it. */
+const SUSPENSIONS: Readonly<Record<string, (value: string) => boolean>> = {
+  'target-role': (value) => value.toLowerCase() === 'stopped',
+  'is-managed': (value) => booleanValue(value) === false,
+  maintenance: (value) => booleanValue(value) === true,
+};
+
+/**
+ * Before a member leaves its containers, gives it the stop or maintenance mode that it has from them.
+ * @param last the outermost container that it leaves
+ * @returns a remark for each setting
+ */
+export function keepSuspensions(editor: ConfigurationEditor, member: Element, last: Element): string[] {
+  const chain: Element[] = [member];
+  while (chain.at(-1) !== last) chain.push(chain.at(-1)?.parent as Element);
+  const remarks: string[] = [];
+  for (const [name, suspends] of Object.entries(SUSPENSIONS)) {
+    const owner = chain.find((each) => resourceView(each).local('meta_attributes').usual(name) !== undefined);
+    if (!owner || owner === member) continue;
+    const value = resourceView(owner).local('meta_attributes').usual(name) ?? '';
+    // Another command's temporary stop would never end.
+    if (!suspends(value) || plainPairs(owner, 'meta_attributes', name).some(isTemporary)) continue;
+    const pair = new Element('nvpair', { name, value });
+    const isPlain = (set: Element): boolean =>
+      !set.has('id-ref') && !set.child('rule') && editor.referrersOf(set.id ?? '').length === 0;
+    const set = member.elements('meta_attributes').find(isPlain);
+    if (set) editor.insert(set, withIds(editor, pair, set.id ?? ''));
+    else editor.insert(member, withIds(editor, new Element('meta_attributes', {}, [pair]), member.id ?? ''), 0);
+    editor.changed.add(member.id ?? '');
+    remarks.push(`${member.id} keeps ${name}=${value} of ${owner.id}`);
+  }
+  return remarks;
 }
 
 /** The child of a clone or bundle, which inherits its meta-attributes. */

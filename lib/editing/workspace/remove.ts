@@ -156,9 +156,16 @@ function removeOne(editor: ConfigurationEditor, object: ConfiguredObject, remark
 }
 
 /** A container's members take its place in each tag, and so keep the constraints on that tag. */
-function passTags(editor: ConfigurationEditor, container: string, members: readonly string[], remark: Remark): void {
+function passTags(
+  editor: ConfigurationEditor,
+  container: string,
+  members: readonly string[],
+  remark: Remark,
+  isChosen = (_: ConfiguredObject): boolean => true,
+): void {
   for (const reference of editor.referrersOf(container).filter(({ name }) => name === 'obj_ref')) {
     const tag = objectAt(reference.parent as Element) as ConfiguredObject;
+    if (!isChosen(tag)) continue;
     const at = positionOf(reference);
     for (const [place, id] of members.filter((each) => !tag.element.child('obj_ref', each)).entries())
       editor.insert(tag.element, new Element('obj_ref', { id }), at + place);
@@ -168,14 +175,26 @@ function passTags(editor: ConfigurationEditor, container: string, members: reado
   }
 }
 
+/** For pcs, which otherwise drops a container from its tags: passes those on which more than a preference depends. */
+export function passConstrainedTags(
+  editor: ConfigurationEditor,
+  container: string,
+  members: readonly string[],
+  remark: Remark,
+): void {
+  passTags(editor, container, members, remark, ({ id }) =>
+    constraintsOn(editor, id).some(({ element }) => !isOnlyPreference(element)),
+  );
+}
+
 /**
  * A group's positive location passes only to its first member, as in crmsh. In an opt-in cluster, or with
- * exclusive discovery, it also permits the node, so it passes to all members, as a ban does.
+ * exclusive discovery, it also permits the node, so it passes to all members, as a ban or a ban of probes does.
  */
 const isOnlyPreference = (constraint: Element): boolean =>
   constraint.name === 'rsc_location' &&
   constraint.has('rsc') &&
-  constraint.get('resource-discovery') !== 'exclusive' &&
+  (constraint.get('resource-discovery') ?? 'always') === 'always' &&
   /^\+?[\di]/i.test(constraint.get('score') ?? '') &&
   !mayBe(clusterOptions(constraint).get('symmetric-cluster'), (value) => booleanValue(value) === false);
 

@@ -1,8 +1,10 @@
 import { RESOURCES } from '../../../cib/document/elements.js';
+import { firstOf } from '../../../cib/order/lists.js';
 import { isConstraint, resourcesOf } from '../../../cib/references/constraints.js';
-import { sectionEntries } from '../../../cib/view/view.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { type ResourceView, resourceView, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { isOptions, NODE, TAG } from '../../../lib/editing/objects.js';
+import { isOptions, NODE, TAG, TEMPLATE } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { noteActualId } from '../../clone-ids.js';
 import { many, word } from '../../grammar/argument.js';
@@ -10,8 +12,11 @@ import type { Expectation } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { command, type Message } from '../../level.js';
 import { rejection, stopsAtErrors } from '../../result.js';
+import type { Session } from '../../session.js';
 import { isSelector, objectsOf, resourceIds, SELECTOR_SYNTAX } from '../selector.js';
 import { SELECTOR } from './selection.js';
+
+const MAX_NAMED_USERS = 5;
 
 const OPTIONS = {
   force: { flags: ['-f', '--force'], summary: 'ignore missing objects, and ask nothing' },
@@ -44,11 +49,41 @@ function idsOf(workspace: Workspace, text: string): string[] {
   return ids.length > 0 ? ids : [text];
 }
 
+/** @throws CibError `EBUSY` if a template would take running resources with it that the command does not name */
+async function refuseRunningUsers(
+  session: Session,
+  workspace: Workspace,
+  ids: readonly string[],
+  isRecursive: boolean,
+): Promise<void> {
+  const templates = ids.filter((id) => workspace.find(id)?.kind === TEMPLATE);
+  if (templates.length === 0) return;
+  const { activeNodes, currentState } = await import('../../../lib/waiting/waiting.js');
+  // The part of the CIB that an ACL user sees may not describe a cluster.
+  const state = await currentState(await session.cib(), session.now()).catch(ignoreCibError);
+  const named = new Set(
+    ids.flatMap((id) => (isRecursive ? [...(workspace.find(id)?.element.walk() ?? [])].map((each) => each.id) : id)),
+  );
+  for (const template of templates) {
+    const running = workspace
+      .referrersOf(template)
+      .flatMap((user) => (user.name === 'primitive' && !named.has(user.id) ? (user.id ?? []) : []))
+      .filter((id) => state && activeNodes(state.cluster, id).length > 0);
+    if (running.length === 0) continue;
+    const problem = `deleting the template ${template} would stop and delete ${firstOf(running, MAX_NAMED_USERS)}`;
+    throw new CibError('EBUSY', `${problem}: name them too, or use --force`, { object: template });
+  }
+}
+
+/** As in crmsh, the stop of a deleted clone ends with it. */
+const groupView = (element: Element | undefined): ResourceView[] =>
+  element?.name === 'group' ? [resourceView(element)] : [];
+
 export const DELETE = command({
   name: 'delete',
   aliases: ['rm'],
   summary: 'Delete objects',
-  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults; a pattern selects no template. `delete --force "blog*"` ignores the pattern, with a warning: add --recursive.\n\nA fencing level is deleted with its last device. The other levels keep their indexes, and `show` prints levels with gaps as XML. To avoid a gap, first use `modgroup fencing_topology remove`.\n\nThe commit first stops a running resource and its dependants. In a script, a missing object only gets a warning. With --force, it is ignored, and interruptions need no confirmation.',
+  help: 'Also deletes dependent objects: constraints, tags, containers that would be empty, and the primitives of a template. Members of a deleted container are kept, those of a group with its stop or maintenance mode; with --recursive (-r) they are deleted too, as are the resources of a tag that you name. A glob pattern, tag:<tag> or type:<kind> selects as in `show`, but no nodes, properties or defaults; a pattern selects no template. `delete --force "blog*"` ignores the pattern, with a warning: add --recursive.\n\nA fencing level is deleted with its last device. The other levels keep their indexes, and `show` prints levels with gaps as XML. To avoid a gap, first use `modgroup fencing_topology remove`.\n\nThe commit first stops a running resource and its dependants. In a script, a missing object only gets a warning. A script is refused if a template has running resources that it does not name. With --force, that passes, a missing object is ignored, and interruptions need no confirmation.',
   examples: ['delete vip', 'delete --recursive web', 'delete --force vip web'],
   effect: 'edits',
   grammar: optionsAnd(OPTIONS, many(word(ID), 1)),
@@ -75,14 +110,21 @@ export const DELETE = command({
     if (absences.length > 0 && !stopsAtErrors(session)) return rejection('not-found', ...absences);
     for (const text of absences) session.say('warning', text);
     if (known.length === 0) return { acceptsInterruption: force };
+    if (!force && !session.canAsk) await refuseRunningUsers(session, workspace, known, isRecursive);
     const messages: Message[] = [];
-    const { remove, removeLoneSets, removeWithMembers } = await import('../../../lib/editing/edits.js');
+    const { keepSuspensions, remove, removeLoneSets, removeWithMembers } = await import(
+      '../../../lib/editing/edits.js'
+    );
     const hasSelector = ignored.length === 0 && given.some(isSelector);
     if (hasSelector || tags.length > 0) messages.push({ level: 'info', text: `deleting ${known.join(', ')}` });
     const remark = (text: string): unknown => messages.push({ level: 'info', text });
     const levels = () => sectionEntries(workspace.cib, 'fencing-topology');
     const levelCount = levels().length;
     workspace.editInPlace((editor) => {
+      for (const group of isRecursive ? [] : known.flatMap((id) => groupView(editor.findResource(id)?.element))) {
+        for (const { element } of group.members.filter(({ id }) => !known.includes(id)))
+          for (const text of keepSuspensions(editor, element, group.top.element)) remark(text);
+      }
       (isRecursive ? removeWithMembers : remove)(editor, known, remark);
       // A plain deletion keeps these, as in crmsh: a script may go on to delete them by id.
       if (isRecursive || hasSelector) removeLoneSets(editor, remark);

@@ -1,8 +1,9 @@
 import { isConstraint } from '../../../cib/references/constraints.js';
 import { targetsOf } from '../../../cib/references/names.js';
 import { CibError } from '../../../cib/result/error.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { constraintsOn, isOnlyMember } from '../../../lib/editing/edits.js';
+import { constraintsOn, isOnlyMember, keepSuspensions } from '../../../lib/editing/edits.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { type Expectation, fromSources, orAnyName } from '../../grammar/expectation.js';
@@ -62,7 +63,12 @@ const GRAMMAR: Grammar<Input> = {
   },
 };
 
-function removeFromGroup(editor: ConfigurationEditor, container: Element, { group, item: primitive }: Input): void {
+function removeFromGroup(
+  editor: ConfigurationEditor,
+  container: Element,
+  { group, item: primitive }: Input,
+  warn: (text: string) => void,
+): void {
   const member = editor.findResource(primitive);
   if (!member || member.element.parent !== container) {
     throw new CibError('ENXIO', `${primitive} is not member of ${group}`);
@@ -70,6 +76,7 @@ function removeFromGroup(editor: ConfigurationEditor, container: Element, { grou
   if (isOnlyMember(member.element)) {
     throw new CibError('EINVAL', `${primitive} is the only member of ${group}: delete the group instead`);
   }
+  for (const text of keepSuspensions(editor, member.element, resourceView(container).top.element)) warn(text);
   editor.insert(editor.section('resources'), member.element);
 }
 
@@ -118,7 +125,7 @@ function editMembers(editor: ConfigurationEditor, input: Input, warn: (text: str
   if (!found) throw new CibError('ENXIO', `group ${group} does not exist`);
   if (found.element.name !== 'group') throw new CibError('EINVAL', `element ${group} is not a group`);
   if (action === 'remove') {
-    removeFromGroup(editor, found.element, input);
+    removeFromGroup(editor, found.element, input, warn);
     return [group, primitive];
   }
   const { isMove } = addToGroup(editor, found.element, input);

@@ -1,3 +1,4 @@
+import { DIGEST_TASKS } from '../../../cib/cluster/history/kept-digests.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { overrideKey, resourceView } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -91,7 +92,7 @@ export const TRACE = command({
   summary: 'Trace the operations of a resource agent',
   help:
     'Writes one trace file per run to the given directory (default: trace_ra under path.heartbeat_dir). Defaults ' +
-    'to all operations. Tracing `start` restarts a running resource and its dependants, and so does `untrace`. ' +
+    'to the operations that can be traced without a restart. Tracing `start` restarts a running resource and its dependants, and so does its `untrace`; `promote`, `migrate_from` and `probe` do so if they were the last to run. ' +
     'Other operations, except monitors, are traced the next time they run. Only OCF agents can be traced: any other resource is skipped with a warning. A group or clone stands for its primitives.',
   examples: ['trace vip', 'trace vip start', 'trace vip monitor 10', 'trace vip stop /tmp/traces'],
   effect: 'edits',
@@ -127,16 +128,20 @@ export const TRACE = command({
     });
     if (!ok) return { failed: true };
     const { name } = selector;
-    const what = name === undefined || name === 'monitor' ? 'non-monitor operations' : `the ${name} operation`;
+    const what = name === 'monitor' ? 'non-monitor operations' : `the ${name} operation`;
+    const advice = (id: string): string =>
+      name === undefined
+        ? `except for start, which \`trace ${id} start\` adds with a restart`
+        : `restart ${id} to trace ${what}`;
     const { activeNodes, currentState } = await import('../../../lib/waiting/waiting.js');
     // ACLs may hide the status, and the change is already committed.
     const state = await currentState(await session.cib(), session.now()).catch(ignoreCibError);
     const isRestarted = (id: string): boolean =>
-      (name === undefined || name === 'start') && state !== undefined && activeNodes(state.cluster, id).length > 0;
+      name === 'start' && state !== undefined && activeNodes(state.cluster, id).length > 0;
     return remarks(
       ...[...types].flatMap(([id, type]) => [
         `Trace for ${id}${name === undefined ? '' : `:${name}`} is written to ${directory}/${type}`,
-        isRestarted(id) ? 'Trace set' : `Trace set, restart ${id} to trace ${what}`,
+        isRestarted(id) ? 'Trace set' : `Trace set, ${advice(id)}`,
       ]),
     );
   },
@@ -147,10 +152,15 @@ function untraceable({ id }: Element, standard: string, type: string): string {
   return `Cannot trace ${id}: ${standard}:${type} is not an OCF agent. See \`crm resource logs ${id}\`${journal}`;
 }
 
+/** The cluster restarts a resource if the parameters of its last start, promotion, migration or probe have changed. */
+const restartsIfChanged = (op: Element): boolean =>
+  DIGEST_TASKS.test(op.get('name') ?? '') && sameInterval(op.get('interval') ?? '0', '0');
+
 function enableTracing(editor: ConfigurationEditor, operations: Element, selector: Selector, directory: string): void {
   const resource = operations.parent as Element;
   const id = resource.id ?? '';
-  const found = operationsOf(resource, selector);
+  const isNamed = selector.name !== undefined && (selector.name !== 'monitor' || selector.interval !== undefined);
+  const found = operationsOf(resource, selector).filter((op) => isNamed || !restartsIfChanged(op));
   const missing = missingOperations(resource, selector);
   if (found.length === 0 && selector.interval !== undefined && !sameInterval(selector.interval, '0')) {
     const problem = `Operation ${selector.name ?? 'monitor'} with interval ${selector.interval} not found in ${id}`;
@@ -159,8 +169,14 @@ function enableTracing(editor: ConfigurationEditor, operations: Element, selecto
   if (found.length === 0 && selector.name === 'monitor' && selector.interval === undefined) {
     throw new CibError('ENXIO', `No monitor operation configured for ${id}`);
   }
-  for (const copy of operations.elements('op').filter((op) => op.id === undefined))
-    editor.ids.add(copy.set('id', makeId(copy, id + COPY_MARK, editor.ids)).id as string);
+  const copies = (): Element[] => operations.elements('op').filter((op) => op.id === undefined);
+  const traced = new Set(found.map(overrideKey));
+  dropTemplateCopies(
+    editor,
+    resource,
+    copies().filter((op) => !traced.has(overrideKey(op))),
+  );
+  for (const copy of copies()) editor.ids.add(copy.set('id', makeId(copy, id + COPY_MARK, editor.ids)).id as string);
   for (const name of missing)
     found.push(operations.append(new Element('op', { name, interval: selector.interval ?? '0' })));
   for (const op of found) {
@@ -184,7 +200,7 @@ const isUnshared = (editor: ConfigurationEditor, element: Element): boolean =>
 function missingOperations(resource: Element, selector: Selector): string[] {
   if (selector.name !== undefined) return operationsOf(resource, selector).length > 0 ? [] : [selector.name];
   if (!sameInterval(selector.interval ?? '0', '0')) return [];
-  const names = ['start', 'stop', ...(resourceView(resource).isInPromotable ? ['promote', 'demote'] : [])];
+  const names = ['stop', ...(resourceView(resource).isInPromotable ? ['demote'] : [])];
   return names.filter((name) => operationsOf(resource, { name, interval: undefined }).length === 0);
 }
 

@@ -47,9 +47,9 @@ t.test('the law fails without the warnings', async (t) => {
   const silent: Run = async (line, text) => ({ ...(await run(line, text)), stderr: '' });
   for (const [name, line, violation] of [
     ['shared settings', 'pcs resource update vip port=81', /parameter port of lone/],
-    ['shared settings', 'crm resource trace vip', /Restart vip/],
+    ['shared settings', 'crm resource trace vip start', /Restart vip/],
     ['a shared template', 'pcs resource op add lone monitor interval=15s', /op monitor 20s of lone/],
-    ['inheritance from containers', 'crm configure delete web', /meta is-managed of fs/],
+    ['inheritance from containers', 'crm configure delete web', /meta priority of fs/],
     ['inheritance from containers', 'pcs resource unclone db', /after is deleted/],
     ['inheritance from containers', 'crm configure rename ipmi new', /ipmi becomes .*readable/],
     ['an opt-in cluster', 'crm configure modgroup web remove app', /app may run on ''/],

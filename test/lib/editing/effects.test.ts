@@ -15,7 +15,8 @@ const DENIAL = `role r write cib deny xpath:"//primitive[starts-with(@id,'a')]"`
 
 /** The statements of a running cluster, a command, and all its warnings about side effects. */
 const CASES: readonly (readonly [given: string, line: string, ...warnings: string[]])[] = [
-  ['order o a b', 'crm resource trace a', 'this change restarts a, b'],
+  ['order o a b', 'crm resource trace a start', 'this change restarts a, b'],
+  ['primitive p ocf:x:y op start timeout=9 op monitor interval=10', 'crm resource trace p'],
   ['primitive p ocf:x:y meta target-role=Stopped', 'crm resource trace p'],
   ['primitive p ocf:x:y op monitor interval=10', 'crm resource trace p monitor'],
   ['group g a b', 'crm resource stop g'],
@@ -28,9 +29,9 @@ const CASES: readonly (readonly [given: string, line: string, ...warnings: strin
   ['', 'crm configure group g a b meta target-role=Stopped'],
   ['', 'crm configure rsc_defaults resource-stickiness=5'],
   [
-    'group g a b meta is-managed=false',
+    'group g a b meta is-managed=false priority=5',
     'pcs resource ungroup g',
-    'side effect on a, b: is-managed=false no longer applies',
+    'side effect on a, b: priority=5 no longer applies',
   ],
   ['group g a b meta priority=5', 'pcs resource group add g c', 'side effect on c: priority=5 now applies'],
   ['group g a b; order o g c', 'crm configure modgroup g remove b', 'side effect on b: order o no longer applies'],
@@ -148,7 +149,7 @@ t.test('pcs resource update keeps two new monitors of one role', async (t) => {
 
 t.test('a user who may not read the status can still edit', async (t) => {
   const acls = 'role r write cib deny xpath:/cib/status; acl_target nobody r; property enable-acl=true';
-  const { code, stderr } = await (await running(t.testdir(), acls)).command('crm resource trace a', 'nobody');
+  const { code, stderr } = await (await running(t.testdir(), acls)).command('crm resource trace a start', 'nobody');
   t.equal(code, 0, stderr);
 });
 

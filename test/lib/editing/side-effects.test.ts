@@ -92,8 +92,8 @@ const CASES: Readonly<Record<string, Case>> = {
     omits: /rsc="[ab]"/,
   },
   'deleting a cloned group reports what its members inherited from the clone': {
-    commands: 'group g a b; clone k g meta target-role=Stopped; role r deny ref:k write cib; commit; delete g; commit',
-    prints: /on a, b: target-role=Stopped no longer applies .* the deny permission of role r no longer applies/,
+    commands: 'group g a b; clone k g meta priority=5; role r deny ref:k write cib; commit; delete g; commit',
+    prints: /on a, b: priority=5 no longer applies .* the deny permission of role r no longer applies/,
   },
   'an edit that deletes a group adds no copy of a constraint that it rewrites': {
     commands: 'group g a b; colocation o -inf: g c d; filter "sed -f FILE"; show type:colocation',

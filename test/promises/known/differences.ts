@@ -188,7 +188,6 @@ export const DIFFERENCES: readonly Entry[] = [
     kinds: ['answers differ'],
     covers: ({ run, other = run }) =>
       does(run, 'ungroup') &&
-      run.given.configuration.constraints.every(({ spelling }) => spelling !== 'tag') &&
       [run, other].some(({ output }) => /Removing constraint/i.test(output)) &&
       [run, other].some(({ output }) => /modified \S+ from shop to/.test(output)),
     witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {

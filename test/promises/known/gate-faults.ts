@@ -1,10 +1,9 @@
 /** Open faults by which a harmful change passes, or a route refuses what another accepts. */
 import { type Intent, REMOTE_NODE } from '../cases/case.js';
-import { constraintsIn } from '../cases/edits.js';
 import { factsOf } from '../oracles/facts.js';
 import { awaitsFencing } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
-import { does, type Entry, failsWith, finds, goesBy, inEither, witness } from './entry.js';
+import { does, type Entry, failsWith, finds, inEither, witness } from './entry.js';
 
 const UNMANAGE_DB = { kind: 'manage', target: 'db', isOn: false } as const;
 const MANAGE_DB = { ...UNMANAGE_DB, isOn: true } as const;
@@ -21,9 +20,6 @@ const blamesMoved = (run: Run): boolean =>
   run.given.circumstances.some(
     (each) => each.kind === 'by hand' && failsWith(run, new RegExp(`(?:of|running:) (?:\\S+, )*${each.target}\\b`)),
   );
-
-const dropsConstraints = (run: Run, other: Run): boolean =>
-  goesBy(run, 'pcs', 'page') && constraintsIn(run.after.cib).length < constraintsIn(other.after.cib).length;
 
 const fencesRemote = ({ fencings }: Run): boolean => fencings.some(({ node }) => node === REMOTE_NODE);
 
@@ -61,26 +57,6 @@ export const GATE_FAULTS: readonly Entry[] = [
     witness: witness({ kind: 'delete', target: 'fs' }, 'crm command', {
       otherRoute: 'tool',
       circumstances: [{ kind: 'lost node', node: 'node3', isFenced: false }],
-    }),
-  },
-  {
-    name: "pcs ends an operator's stop or maintenance mode of a group when it dissolves the group",
-    kinds: ["operator's state ended"],
-    covers: ({ run }) => does(run, 'ungroup') && /side effect on .* no longer applies/.test(run.output),
-    witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
-      circumstances: [{ kind: 'earlier', intent: { kind: 'stop', target: 'shop' } }],
-    }),
-  },
-  {
-    name: 'pcs drops the constraints on a tag when it dissolves the tagged group',
-    kinds: ['answers differ'],
-    covers: ({ run, other = run }) =>
-      does(run, 'ungroup') &&
-      (dropsConstraints(run, other) || dropsConstraints(other, run)) &&
-      run.given.configuration.constraints.some(({ target, spelling }) => target === 'shop' && spelling === 'tag'),
-    witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
-      otherRoute: 'crm command',
-      constraints: [{ type: 'order', target: 'shop', other: 'db', spelling: 'tag' }],
     }),
   },
 ];

@@ -186,17 +186,17 @@ t.test('trace and untrace', async (t) => {
   t.ok(await run('resource untrace vip start'));
   t.same(found(saved(), 'op', { name: 'start' }), []);
   t.ok(await run('resource trace vip'));
-  t.same(found(saved(), 'nvpair', { name: 'trace_ra' }).length, 3, 'start, stop and the monitor');
+  t.same(found(saved(), 'nvpair', { name: 'trace_ra' }).length, 2, 'stop and the monitor');
   t.ok(await run('resource untrace vip'));
   t.same(found(saved(), 'nvpair', { name: 'trace_ra' }), []);
   t.equal(found(saved(), 'op').length, 1, 'the monitor was there before');
 });
 
-t.test('a member of a promotable clone is also traced when it is promoted or demoted', async (t) => {
+t.test('a member of a promotable clone is also traced when it is demoted', async (t) => {
   const { run, saved } = clusterBench(t.testdir());
   t.ok(await run('resource trace e'));
   const traced = found(saved(), 'nvpair', { name: 'trace_ra' }).map((pair) => pair.parent?.parent?.get('name'));
-  t.same(traced.filter((name) => name !== 'monitor').sort(), ['demote', 'promote', 'start', 'stop']);
+  t.same(traced.filter((name) => name !== 'monitor').sort(), ['demote', 'stop']);
 });
 
 t.test('a resource command does not commit staged edits', async (t) => {
@@ -242,12 +242,12 @@ t.test('a new primitive gets the advised operations, if enabled', async (t) => {
   );
 });
 
-t.test('a member of a promotable group is also traced when it is promoted or demoted', async (t) => {
+t.test('a member of a promotable group is also traced when it is demoted', async (t) => {
   const { run, saved } = clusterBench(t.testdir());
   await run('configure', 'clone gs g meta promotable=true', 'commit force', 'cd ..');
   t.ok(await run('resource trace a'));
   const traced = found(saved(), 'nvpair', { name: 'trace_ra' }).map((pair) => pair.parent?.parent?.get('name'));
-  t.same(traced.filter((name) => name !== 'monitor').sort(), ['demote', 'promote', 'start', 'stop']);
+  t.same(traced.filter((name) => name !== 'monitor').sort(), ['demote', 'stop']);
 });
 
 t.test('words that are meant as a lifetime get a line that works', async (t) => {

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { changeBy, Transaction } from '../../../lib/editing/transaction.js';
 import { clusterBench } from '../levels/cluster.js';
-import { shop } from './cluster.js';
+import { deployed, shop } from './cluster.js';
 
 t.test('move --clear leaves no constraint, and changes nothing if the resource would move back', async (t) => {
   const cluster = shop(t);
@@ -108,4 +108,26 @@ t.test('a restart repeats its checks after a question, and starts over only if i
   const { status, output } = await cluster.run('crm resource restart other', { step });
   t.equal(status, 0);
   t.equal(output.match(/ordering/g)?.length, 1);
+});
+
+t.test('pcs refuses a move to the present node in the words that scripts match', async (t) => {
+  t.match(await shop(t).run('pcs resource move-with-constraint web n1'), {
+    status: 1,
+    output: /Requested item already exists/,
+  });
+});
+
+t.test('a trace restarts nothing unless it names such an operation, and then says so', async (t) => {
+  const { cluster } = await deployed(
+    t,
+    [
+      'primitive db ocf:pacemaker:Stateful op promote timeout=9s op monitor interval=0 op monitor interval=9s role=Promoted',
+      'clone dbs db meta promotable=true',
+      'location primary dbs role=Promoted 10: n1',
+    ],
+    ['node status-attr n1 set master-db 10'],
+  );
+  for (const line of ['trace db', 'trace db monitor', 'untrace db'])
+    t.match(await cluster.run(`crm --no-interrupt resource ${line}`), { status: 0 }, line);
+  t.match(await cluster.run('crm resource trace db promote'), { status: 0, output: /this change restarts db/ });
 });

@@ -3,7 +3,9 @@ import { addTo } from '../../../cib/order/lists.js';
 import { isConstraint } from '../../../cib/references/constraints.js';
 import { type Deletion, deleteWithDependants } from '../../../cib/references/dependants.js';
 import { plainTree, referrersIn } from '../../../cib/references/tree.js';
+import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { keepSuspensions, passConstrainedTags } from '../../../lib/editing/edits.js';
 import type { ConfigurationEditor } from '../../../lib/editing/workspace.js';
 import type { Reports } from '../output/reports.js';
 import { byCharacters, capitalized, indented, listed, plural } from '../output/text.js';
@@ -60,6 +62,25 @@ export function removeReferences(
   }
   deleteWithDependants(plainTree(editor.cib), [], [id]);
   editor.reindex();
+}
+
+/**
+ * Before members leave their containers, gives them an operator's stop or maintenance mode, and the tags of each
+ * container that becomes empty.
+ * @param last the outermost container that they leave
+ */
+export function handOver(
+  editor: ConfigurationEditor,
+  reports: Reports,
+  members: readonly Element[],
+  last: Element,
+): void {
+  const report = (text: string): void => reports.info(text);
+  for (const text of members.flatMap((member) => keepSuspensions(editor, member, last))) report(text);
+  const parent = members[0]?.parent;
+  if (!parent || resourceView(parent).members.length > members.length) return;
+  const ids = members.flatMap(({ id }) => id ?? []);
+  for (const { id = '' } of new Set([parent, last])) passConstrainedTags(editor, id, ids, report);
 }
 
 /** Report the removed dependants and references. */

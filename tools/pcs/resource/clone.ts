@@ -11,7 +11,7 @@ import { checkedWait, prepareWait } from '../cli/wait.js';
 import { argsAfter, byKeyword, pairs } from '../cli/words.js';
 import { findElement } from '../editing/elements.js';
 import { freeId, setValues } from '../editing/nvset.js';
-import { removeReferences } from '../editing/removal.js';
+import { handOver, removeReferences } from '../editing/removal.js';
 import { idProblems } from '../output/messages.js';
 import { cloneProblems } from './create.js';
 import { withPromotable } from './create-words.js';
@@ -156,6 +156,7 @@ export const unclone: PcsCommand = {
       if (!clone || !isClone(clone)) throw new Refused(`'${resource.id}' is not a clone resource`);
       wait.check();
       member = resource.id ?? id;
+      handOver(editor, context.reports, [resource], clone);
       resource.remove();
       editor.section('resources').append(resource);
       // The group's other members stay cloned.

@@ -4,7 +4,7 @@ import { type Noun, type PcsCommand, withoutArguments } from '../cli/command.js'
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';
 import { findElement, finderIn, notFound } from '../editing/elements.js';
-import { removeReferences } from '../editing/removal.js';
+import { handOver, removeReferences } from '../editing/removal.js';
 import { isClone, warnOfFenceDevices } from './find.js';
 import { checkEmptiedGroups, checkGroupPlace, checkMembers, groupFor, moveIntoGroup } from './group.js';
 
@@ -60,6 +60,8 @@ export const ungroup: PcsCommand = {
         throw new Refused('Cannot remove all resources from a cloned group');
       }
       const target = container && hasOneMember ? container : editor.section('resources');
+      const last = target === container ? group : (container ?? group);
+      handOver(editor, context.reports, [...new Set(leaving)], last);
       for (const resource of leaving) {
         resource.remove();
         target.append(resource);

@@ -230,7 +230,9 @@ const obstacleText = (obstacle: MoveObstacle, id: string, strict: boolean, other
 function refuseRelocation(error: unknown, action: string, id: string): never {
   if (!(error instanceof CibError)) throw error;
   if (!(error instanceof NodeRequired)) {
-    throw new Refused([`cannot ${action} resource '${id}'`, error.message, ...error.details].join('\n'));
+    // Scripts match the text of crm_resource's exit status, which upstream's pcs passes on.
+    const problem = error.code === 'already' ? error.exit.description : error.message;
+    throw new Refused([`cannot ${action} resource '${id}'`, problem, ...error.details].join('\n'));
   }
   if (error.activeCount === 0) throw new Refused('You must specify a node when moving/banning a stopped resource');
   throw new Refused(

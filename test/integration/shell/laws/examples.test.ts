@@ -174,10 +174,10 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     run: ['commit', 'up', 'resource clear a'],
     lacks: /rsc_location/,
   },
-  'a stopped group releases its members': {
+  'the members of a stopped group stay stopped': {
     given: ['group g a b meta target-role=Stopped'],
     run: ['commit', 'delete g', 'commit'],
-    says: /target-role=Stopped no longer applies/,
+    says: /a keeps target-role=Stopped.*b keeps/s,
   },
   'a level loses a device': { given: ['fencing_topology n1: a,b'], run: ['delete b'], says: /level 1 of n1 .* only a/ },
   'a group ends an anti-colocation': {
@@ -203,6 +203,11 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     given: ['primitive p lsb:x meta container=a'],
     run: ["filter 'sed -e s/^primitive.a/primitive\\ z/ -e s/lsb:x/lsb:y/'"],
     has: /type="y".*"container" value="z"/,
+  },
+  'the untrace of a start returns to the template': {
+    given: ['rsc_template t ocf:x:y op start timeout=600', 'primitive p @t'],
+    run: ['commit', 'up', 'resource trace p start', 'resource untrace p'],
+    has: /template="t"\/>/,
   },
   'untrace returns to the template': {
     given: ['rsc_template t ocf:x:y op start timeout=600', 'primitive p @t'],
