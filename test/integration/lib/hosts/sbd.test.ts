@@ -525,7 +525,7 @@ t.test('hosts do not change while a shadow copy would get the edits of the CIB',
   await cluster.run('cib new draft');
   for (const line of ['sbd configure watchdog-timeout=60 --force', 'cluster remove -y gamma'])
     t.match(await cluster.attempt(line), { ok: false, said: /needs the live CIB, but shadow copy draft/ });
-  await cluster.run('cluster restart beta', 'cib use live', 'sbd configure watchdog-timeout=60 --force');
+  await cluster.run('--force cluster restart beta', 'cib use live', 'sbd configure watchdog-timeout=60 --force');
 });
 
 t.test('purge removes the watchdog device, which cannot fence without sbd', async (t) => {
