@@ -1,6 +1,8 @@
 /** The resources that are known to run, or to be promoted, on more nodes than they may. */
+
 import type { DoubleRun } from '../document/double-runs.js';
 import { groupBy } from '../order/lists.js';
+import { mayBeOutdated } from './history/outdated.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
 import { cloneOf } from './model/relations.js';
@@ -12,7 +14,8 @@ const isKnownToRun = (resource: Resource): boolean =>
   !(resource.failed || resource.migrationTarget || resource.fenceDevice || resource.isRemoteConnection) &&
   resource.pendingAction === undefined &&
   // An operator may have moved an unmanaged resource, which leaves its history outdated.
-  (resource.managed || resource.blocked);
+  (resource.managed || resource.blocked) &&
+  !resource.activeNodes.some((node) => mayBeOutdated(resource, node));
 
 const isSeen = ({ online, unclean }: Node): boolean => online && !unclean;
 

@@ -29,6 +29,7 @@ class EmptyResource implements ResourceBase {
   multipleActive: ResourceBase['multipleActive'] = 'stop_start';
   requires: ResourceBase['requires'] = 'nothing';
   managed: ResourceBase['managed'] = true;
+  isConfiguredManaged: ResourceBase['isConfiguredManaged'] = true;
   maintenance: ResourceBase['maintenance'] = false;
   critical: ResourceBase['critical'] = true;
   notify: ResourceBase['notify'] = false;

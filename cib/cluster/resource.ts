@@ -114,6 +114,7 @@ function readMeta(resource: Resource): void {
   resource.migratable = isTrue(meta.get('allow-migrate')) || (isRemoteNode && !meta.has('allow-migrate'));
   resource.maintenance = maintenanceMode || isTrue(meta.get('maintenance'));
   resource.managed = !resource.maintenance && isManaged(resource);
+  resource.isConfiguredManaged = resource.managed;
   const isCloned = cloneOf(resource) !== undefined;
   resource.unique = !isCloned || isUnique(meta);
   resource.promotable = isCloned && isTrue(meta.get('promotable'));

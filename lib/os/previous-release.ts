@@ -10,3 +10,9 @@ export const CAPABILITY_MARKS = {
   /** Fields of the summary in the web UI's view. Without them, the page of 0.9.0 renames the resources' states. */
   viewSummary: { format: 2 },
 } as const;
+
+/** The end of `dc-version` while 0.9.0 is the DC, which does not probe a resource that becomes managed again. */
+export const PREVIOUS_DC_BUILD = 'metronome-0.9.0';
+
+/** Fields of a controller's `synced`. A node that omits them cannot probe a resource and keep its history. */
+export const SYNCED_MARKS = { reprobes: true } as const;

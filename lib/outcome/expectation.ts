@@ -11,6 +11,7 @@ import { configuredPrimitives } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import { type Impact, predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
+import { isReprobe } from '../scheduler/actions/reprobes.js';
 import { type Demand, nameOf, toRun, toStart, workingCount } from '../services/demands.js';
 import { type Goal, partNames, pendingActions, resourcesInFlight, subjectOf } from '../waiting/waiting.js';
 import { type OperationRecord, recordedFailures } from './records.js';
@@ -46,7 +47,7 @@ export interface Expectation extends Change, Required {
   readonly woken: readonly Demand[];
   /** The primitives for which the change causes an action, probes and monitors included. */
   readonly scope: ReadonlySet<string>;
-  /** Those whose history it erases. */
+  /** Those whose history it erases, or that it has probed by managing them again. */
   readonly probed: ReadonlySet<string>;
   /** Those that had an action due before the change. */
   readonly busy: ReadonlySet<string>;
@@ -103,7 +104,10 @@ export async function expectationOf(
     ({ resource, interval }) => interval > 0 && busy.has(resource) && !changed.has(resource),
   );
   const failing = new Set(relapses.map(operationOf));
-  const probed = new Set(edits?.erased?.map(({ resource }) => withoutInstance(resource)));
+  const probed = new Set([
+    ...(edits?.erased?.map(({ resource }) => withoutInstance(resource)) ?? []),
+    ...(change ? pendingActions(after).filter(isReprobe).map(subjectOf) : []),
+  ]);
   const formerIds = new Map(edits?.renames?.map(([from, to]) => [to, from]));
   const rebalanced = rebalancedStarts(before, after);
   const scope = new Set([

@@ -1,24 +1,28 @@
 /** Decides from the results so far and the cluster's state whether a change has worked. No I/O. */
 
 import { withoutInstance } from '../../cib/cluster/find.js';
+import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isRemote } from '../../cib/cluster/model/node.js';
-import { primitivesOf } from '../../cib/cluster/model/relations.js';
+import { outermost, primitivesOf } from '../../cib/cluster/model/relations.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { hasJoined, isReachable } from '../../cib/cluster/placement/instances.js';
 import { operationWaits } from '../../cib/cluster/waits/operations.js';
 import { isLasting } from '../../cib/cluster/waits/wait.js';
+import { isReprobe } from '../scheduler/actions/reprobes.js';
+import { ownerOf } from '../scheduler/graph/deferral.js';
+import { dependantsIn } from '../scheduler/graph/probe-effects.js';
 import { allowedBy, type Demand, nameOf, toRun, willRun, workingCount } from '../services/demands.js';
 import { absenceOf } from '../services/lifts.js';
-import { activeNodes } from '../services/presence.js';
+import { activeNodes, instancesNamed } from '../services/presence.js';
 import type { Shortfall } from '../services/shortfalls.js';
 import { dependsOnAgents, outageLines, type Unmet, unmet } from '../services/unmet.js';
-import { enabledParts, type Goal } from '../waiting/waiting.js';
+import { enabledParts, type Goal, pendingActions } from '../waiting/waiting.js';
 import { type Expectation, isSpontaneous, loopingIn } from './expectation.js';
 import { isAsWritten, isRedefined, laterChanges } from './others.js';
 import { barredAmong, missOf } from './outages.js';
 import { fencedText, shortened } from './outcome.js';
-import { demandsOfPlan, deviationsFrom, fencedSince } from './placement.js';
+import { demandsOfPlan, deviationsFrom, fencedSince, foundByProbes } from './placement.js';
 import { type OperationRecord, recordedFailures, repeats } from './records.js';
 
 export interface Attribution {
@@ -151,6 +155,21 @@ const wasInterrupted = ({ before }: Expectation, results: readonly OperationReco
       resource === name && /^(stop|demote)$/.test(action) && activeNodes(before, name).includes(node),
   );
 
+/** Whether it depends on a resource that was managed again, and found in another state. No plan can foresee that. */
+function followsChangeByHand(
+  { before, after }: Expectation,
+  results: readonly OperationRecord[],
+  name: string,
+): boolean {
+  const isChanged = ({ resource, node }: Action): boolean => {
+    const own = results.filter((each) => each.resource === resource?.xml.id && each.node === node?.name);
+    return foundByProbes(before, own).length > 0;
+  };
+  const changed = pendingActions(after).filter(isReprobe).filter(isChanged).map(ownerOf);
+  const dependants = changed.length > 0 ? dependantsIn(after)(changed) : undefined;
+  return instancesNamed(after, name).some((each) => dependants?.has(outermost(each)));
+}
+
 export function judge(expected: Expectation, results: readonly OperationRecord[], cluster: Cluster): Judgement {
   const { impact, goals, busy, demands } = expected;
   const attribution = attribute(expected, results, cluster);
@@ -162,7 +181,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
   const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
   const surprises = [...new Set(demands.flatMap((each) => (each.count > 0 ? nameOf(each) : [])))]
     .filter((id) => impact && isOwn(id) && !planned.has(id) && !busy.has(id) && !down.has(id))
-    .filter((id) => wasInterrupted(expected, results, id));
+    .filter((id) => wasInterrupted(expected, results, id) && !followsChangeByHand(expected, results, id));
   const missed = down.size > 0 ? [] : goals.flatMap((goal) => judgeGoal(expected, goal, cluster) ?? []);
   const unstarted = missed.flatMap(({ isFailure, parts }) => (isFailure ? parts : []));
   const texts = (isFailure: boolean): string[] =>

@@ -15,6 +15,7 @@ import { createActions } from './actions/actions.js';
 import { markBegun } from './actions/begun.js';
 import { handleChanges } from './actions/changes.js';
 import { scheduleNodeActions } from './actions/nodes.js';
+import { decideReprobes } from './actions/reprobes.js';
 import { createRequiredActions } from './actions/required.js';
 import { assignResources, colocateParts } from './assignment/assignment.js';
 import { applyNodeCriteria } from './assignment/criteria.js';
@@ -80,7 +81,7 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], corre
     return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)], corrections);
   const { destinations, corrected } = decideDestinations(cluster, graph, corrections);
   if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected);
-  cluster.graph = { ...graph, destinations };
+  cluster.graph = { ...graph, destinations, reprobes: decideReprobes(cluster) };
   awaitDateSpecs(cluster);
   // Expected results start no transition, so request one.
   const actions = graph.synapses.map(({ action }) => action);

@@ -4,7 +4,9 @@ import { findResource } from '../../cib/cluster/find.js';
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Graph, Synapse } from '../../cib/cluster/model/graph.js';
+import { type Reprobe, setReprobes, withoutReprobes } from '../../cib/document/reprobes.js';
 import { int } from '../../cib/number/int.js';
+import { reprobeOf } from '../scheduler/actions/reprobes.js';
 import { actionAttributes } from '../scheduler/graph/attributes.js';
 import { eventKind, isLocated, resourceXml, routerOf } from '../scheduler/graph/graph-xml.js';
 import { graphKey } from '../scheduler/graph/key.js';
@@ -25,7 +27,14 @@ export function simulateTransition(
   failures: readonly string[],
   report: StepReport,
 ): boolean {
-  return execute(graph, (synapse) => perform({ cluster, simulated, failures, report }, synapse));
+  const ended: Reprobe[] = [];
+  const isComplete = execute(graph, (synapse) => {
+    const reprobe = reprobeOf(synapse.action);
+    if (reprobe) ended.push(reprobe);
+    return perform({ cluster, simulated, failures, report }, synapse);
+  });
+  if (graph.reprobes) setReprobes(simulated.cib.child('status'), withoutReprobes(graph.reprobes, ended));
+  return isComplete;
 }
 
 interface Execution {
@@ -93,7 +102,13 @@ function performResourceAction(execution: Execution, action: Action): ActionResu
     const fatal = task === 'stop' || (task === 'start' && cluster.options.startFailureIsFatal);
     countFailure(simulated, state, { ...failure, task, intervalMs, fatal }, report);
   }
-  const exit = failure?.exit ?? expected;
+  const { recorded, mustReplace } = reprobeOf(action) ?? {};
+  if (recorded !== undefined) {
+    // As in a prediction, the probe finds the recorded state, and a failure persists.
+    if (!failure && (!mustReplace || resource.failed)) return 'done';
+    for (const entry of history.elements()) entry.remove();
+  }
+  const exit = failure?.exit ?? recorded ?? expected;
   const result = { resource: preferred, task, intervalMs, exit, expected, node: node.name, attributes };
   recordResult(history, { ...result, reason: 'User-injected result' }, simulated.now);
   simulated.commit(original, state);

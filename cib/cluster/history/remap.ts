@@ -3,9 +3,10 @@ import { configWarning, note } from '../log.js';
 import { bundleOf } from '../model/relations.js';
 import { Role } from '../model/role.js';
 import { block } from '../running.js';
-import { recordFailure } from './failure.js';
+import { recordFailure, setActive } from './failure.js';
 import type { HistoryProgress } from './node.js';
 import { Execution, Exit, effectiveExit, type HistoryOperation } from './operation.js';
+import { showsChangeByHand } from './outdated.js';
 import { changeTime, resultText } from './text.js';
 
 const SOURCE = 'remap_operation';
@@ -39,6 +40,12 @@ export function remapResult(operation: HistoryOperation, progress: HistoryProgre
 
 function remapExit(operation: HistoryOperation, progress: HistoryProgress, expired: boolean): void {
   const { resource, probe, exit, expected } = operation;
+  if (showsChangeByHand(operation)) {
+    operation.execution = Execution.done;
+    if (exit === Exit.ok) setActive(resource);
+    else resource.role = exit === Exit.notRunning ? Role.stopped : Role.promoted;
+    return;
+  }
   switch (exit) {
     case Exit.ok:
       if (!probe || expected !== Exit.notRunning) break;

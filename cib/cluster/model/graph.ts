@@ -1,4 +1,5 @@
 import type { Destination } from '../../document/destinations.js';
+import type { ReprobeRecord } from '../../document/reprobes.js';
 import type { Action } from './action.js';
 import type { OperationInFlight } from './cluster.js';
 import type { Role } from './role.js';
@@ -10,6 +11,8 @@ export interface Graph {
   readonly waiting?: ReadonlyMap<Action, OperationInFlight>;
   /** What the DC is to record in the status section. Undefined if that has no destinations, and needs none. */
   readonly destinations?: readonly Destination[] | undefined;
+  /** The same for the record of what is unmanaged, and of the probes that follow. */
+  readonly reprobes?: ReprobeRecord | undefined;
 }
 
 /** An action that can be done when all its inputs are done. */

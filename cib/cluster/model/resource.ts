@@ -43,6 +43,8 @@ export interface ResourceBase {
   multipleActive: MultipleActive;
   requires: Requires;
   managed: boolean;
+  /** Unlike `managed`, neither a block nor its node's maintenance mode affects it. */
+  isConfiguredManaged: boolean;
   maintenance: boolean;
   critical: boolean;
   notify: boolean;

@@ -35,9 +35,11 @@ import { Integration } from './integration.js';
 import { migrationsEnded } from './migration-records.js';
 import { CibObserver, connects } from './observer.js';
 import { Outbox } from './outbox.js';
+import { PreviousReprobes } from './previous-reprobes.js';
 import { Rechecks } from './rechecks.js';
 import { fencingCause, unfenced } from './records.js';
 import { Refusals } from './refusals.js';
+import { ReprobeRecords } from './reprobe-records.js';
 
 /**
  * The DC role, for one term. Events only record what has changed. `reconcile` runs after each event and derives the
@@ -53,6 +55,8 @@ export class Dc {
   private readonly calculation: Calculation;
   private readonly dispatcher: Dispatcher;
   private readonly destinations: DestinationRecords;
+  private readonly reprobes: ReprobeRecords;
+  private readonly previousReprobes = new PreviousReprobes();
   private readonly fencing: FencingRequests;
   private readonly observer: CibObserver;
   private readonly transitionLog: TransitionLog;
@@ -88,7 +92,8 @@ export class Dc {
     this.calculation = new Calculation(host, term, () => [...this.integration.startStates, ...this.listInFlight()]);
     this.dispatcher = new Dispatcher(host, this.outbox);
     this.destinations = new DestinationRecords(this.outbox);
-    this.observer = new CibObserver(this, host);
+    this.reprobes = new ReprobeRecords(this.outbox, this.transitions);
+    this.observer = new CibObserver(this, host, this.reprobes);
     this.refusals = new Refusals(host);
     this.transitionLog = new TransitionLog(term);
     this.transitionLog.addReason('DC election');
@@ -133,8 +138,10 @@ export class Dc {
     this.integration.desync(node);
   }
 
-  synced(node: number, { term, round, standby }: Synced): void {
-    if (term === this.term) this.integration.synced(node, round, standby);
+  synced(node: number, synced: Synced): void {
+    if (synced.term !== this.term) return;
+    this.integration.synced(node, synced.round, synced.standby);
+    this.previousReprobes.synced(node, synced);
   }
 
   /** Every change of a node's state is recorded, and followed by a transition. */
@@ -261,7 +268,9 @@ export class Dc {
     const succeeded = refused === undefined && exitStatus === parts.expected;
     if (queued) execution.postpone(parts.action, queued.waitMs);
     else if (execution.confirm(parts.action, succeeded)) {
-      if (succeeded) this.notifications.ended(execution.action(parts.action) as GraphAction);
+      const action = execution.action(parts.action) as GraphAction;
+      if (refused === undefined) this.reprobes.actionEnded(action);
+      if (succeeded) this.notifications.ended(action);
       else this.abort('Event failed');
     }
   }
@@ -296,6 +305,7 @@ export class Dc {
       const execution = transitions.find(transition) as TransitionExecution;
       log('error', describeOverdue(action, execution.graph.networkDelay));
       execution.confirm(action.id, false);
+      this.reprobes.actionEnded(action);
       this.outbox.write(recordLost(action, this.keyOf(action, transition), this.host.time()));
       this.abort('Action lost');
     }
@@ -323,6 +333,7 @@ export class Dc {
     // A transition that is being calculated leaves out what waits for these results, so it is still safe.
     if (transitions.hasNewResults && (this.running || calculation.isIdle)) this.recalculate('End of a slow action');
     if (mayAct) this.carryOverIfOutdated();
+    this.reprobes.reconcile();
     // The process group reports a lost node a moment after the cluster layer does.
     const isLosing = host.nodes.all().some(({ member, online }) => member === 0 && online > 0);
     const isRecorded = !this.isContested && !isLosing && integration.reconcile();
@@ -409,6 +420,7 @@ export class Dc {
     this.fencing.transitionBegan(graph);
     this.outbox.write(recordDoubleRuns(graph.doubleRuns, host.time()), 'optional');
     this.destinations.transitionBegan(graph);
+    this.reprobes.transitionBegan(graph);
     this.restarts.transitionBegan(graph);
     host.emit(this.transitionLog.begin(this.transitions.begin(graph, host.options.limits), inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
@@ -453,19 +465,27 @@ export class Dc {
     else if (this.notifications.has(action)) {
       this.host.log('info', `Not repeating ${action.key} on ${node?.name}: an aborted transition has delivered it`);
       execution.confirm(action.id, true);
-    } else {
-      this.notifications.began(action);
-      this.destinations.actionBegins(action);
-      const outcome = this.fencing.blocksConnection(action)
-        ? 'failed'
-        : this.dispatcher.begin(withoutDownNodes(action, execution.downNodes), this.keyOf(action, execution.graph.id));
-      if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
-      // A remote node may be off. The recoveries that wait for it are then planned again.
-      if (connects(action) && outcome === 'sent' && !action.parameters['CRM_meta_container'])
-        this.recalculate('Remote connection attempt');
-      // Wait for the node to join or be lost. An immediate transition would only repeat the action.
-      if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');
+    } else this.dispatch(action, execution);
+  }
+
+  private dispatch(action: GraphAction, execution: TransitionExecution): void {
+    const sent = this.previousReprobes.adapt(withoutDownNodes(action, execution.downNodes), this.host.nodes);
+    if (!sent) {
+      this.reprobes.actionEnded(action);
+      execution.confirm(action.id, true);
+      return;
     }
+    this.notifications.began(action);
+    this.destinations.actionBegins(action);
+    const outcome = this.fencing.blocksConnection(action)
+      ? 'failed'
+      : this.dispatcher.begin(sent, this.keyOf(action, execution.graph.id));
+    if (outcome !== 'sent') execution.confirm(action.id, outcome === 'succeeded');
+    // A remote node may be off. The recoveries that wait for it are then planned again.
+    if (connects(action) && outcome === 'sent' && !action.parameters['CRM_meta_container'])
+      this.recalculate('Remote connection attempt');
+    // Wait for the node to join or be lost. An immediate transition would only repeat the action.
+    if (outcome === 'failed') this.recalculate('Action failed', '', 'wait');
   }
 
   private beginFencing(action: GraphAction, timeout: number): void {

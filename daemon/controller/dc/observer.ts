@@ -7,6 +7,7 @@ import { cancellationOf, countFailure, describeResult, judgeResult } from '../tr
 import { isOfConnection } from '../transition/running.js';
 import type { Transitions } from '../transition/transitions.js';
 import type { DcHost } from './host.js';
+import type { ReprobeRecords } from './reprobe-records.js';
 
 interface TransitionControl {
   readonly term: string;
@@ -22,6 +23,7 @@ export class CibObserver {
   constructor(
     private readonly dc: TransitionControl,
     private readonly host: DcHost,
+    private readonly reprobes: ReprobeRecords,
   ) {}
 
   handle(observation: Observation): void {
@@ -65,8 +67,11 @@ export class CibObserver {
     const verdict = judgeResult(entry, node, this.dc.transitions, this.dc.term);
     if (!verdict) return;
     const { ends, abort, failure } = verdict;
-    if (ends?.execution.confirm(ends.action.id, ends.succeeded))
+    if (ends?.execution.confirm(ends.action.id, ends.succeeded)) {
       ends.execution.interlock.ended(ends.action, ends.succeeded, verdict.exit);
+      // The node records such a probe only if it replaces the history.
+      if (this.reprobes.actionEnded(ends.action)) this.dc.abort('Resource state replaced');
+    }
     const name = this.host.nodes.get(Number(node))?.name ?? node;
     if (failure) {
       const updates = countFailure(failure, name, this.host.time(), this.dc.transitions.latest?.graph);

@@ -10,6 +10,7 @@
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { Exit, failureId, isFailureEntry, lastId } from '../../../cib/cluster/history/operation.js';
 import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
+import { hasOpenFailure } from '../../../cib/cluster/history/outdated.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -159,6 +160,24 @@ export class NodeHistory {
     else this.eraseFormerRole(resource, history);
   }
 
+  /** Whether the CIB has a history of the resource that a successful probe need not replace. */
+  isConclusive(resource: string): boolean {
+    const entries = [...(this.resources.get(resource)?.entries.values() ?? [])];
+    return entries.length > 0 ? !hasOpenFailure(entries) : this.kind === 'inherited';
+  }
+
+  /** Begins a new history with a probe. The erasure comes first, so no calculation sees both. */
+  replace(probe: OperationResult, traits: AgentTraits | undefined): void {
+    const { resource } = probe.request;
+    const { parameters, failedStart, container } = this.resources.get(resource) ?? {};
+    this.forget(resource, undefined);
+    const history = this.getOrCreate(probe.request);
+    history.container = container;
+    this.record(probe, traits);
+    // After a failed probe, the stop needs them.
+    if (!history.parameters) Object.assign(history, { parameters, failedStart });
+  }
+
   /** A failed stop replaces the entry of the demotion, so the instance would count as promoted again. */
   private eraseFormerRole(resource: string, { endedPromotedMonitors }: ResourceHistory): void {
     if (this.promoted.has(resource)) return;
@@ -303,7 +322,7 @@ export class NodeHistory {
    * Forget a resource, also in the executor, so that it is probed again.
    * @param isStopped an operator has confirmed that
    */
-  forget(resource: string, answer: UnrecordedResult, isStopped = false): void {
+  forget(resource: string, answer: UnrecordedResult | undefined, isStopped = false): void {
     const { id, name } = this.node;
     const history = this.resources.get(resource);
     if (history) this.emit({ kind: 'migration-obsolete', resource, target: name });
@@ -320,6 +339,6 @@ export class NodeHistory {
       node: this.kind === 'cluster' ? undefined : name,
       ...(isStopped && { isStopped }),
     });
-    this.emit({ kind: 'erase', xpath: historyPath(name, resource), answer });
+    this.emit({ kind: 'erase', xpath: historyPath(name, resource), ...(answer && { answer }) });
   }
 }

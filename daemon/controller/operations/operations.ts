@@ -1,5 +1,6 @@
 import { Exit, failureId } from '../../../cib/cluster/history/operation.js';
 import { operationName } from '../../../cib/cluster/operations/key.js';
+import type { Reprobe } from '../../../cib/document/reprobes.js';
 import { int } from '../../../cib/number/int.js';
 import { SECRET, SECRETS_TIMEOUT } from '../../../cib/options/secrets.js';
 import {
@@ -17,6 +18,7 @@ import type { OperationResult } from './entry.js';
 import { FailedStartStops } from './failed-start-stops.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
 import { changesState, NodeHistory, type NodeKind } from './node-history.js';
+import { confirms, RedefinedProbes, reprobeIn } from './reprobes.js';
 import { logResult } from './result-log.js';
 
 const CONTAINER_AGENTS = new Set(['ocf:heartbeat:docker', 'ocf:heartbeat:podman']);
@@ -55,6 +57,7 @@ export class NodeOperations {
   /** Actions whose results were lost, by the transition key of the probe that checks on them. */
   private readonly unreported = new Map<string, ResourceAction>();
   private readonly failedStartStops = new FailedStartStops();
+  private readonly redefinedProbes = new RedefinedProbes();
   /** The remote node, as the executor's requests name it. */
   private readonly remoteNode: string | undefined;
   private effects: OperationEffect[] = [];
@@ -191,6 +194,11 @@ export class NodeOperations {
     const request = this.requestOf(action, key);
     const what = operationName(request.action, request.interval);
     this.log('notice', `Requesting local execution of ${what} operation for ${request.resource} on ${this.node.name}`);
+    const reprobe = reprobeIn(request);
+    if (reprobe?.recorded !== undefined) {
+      this.beginReprobe(request, reprobe);
+      return;
+    }
     this.history.begin(request, action);
     if (changesState(request)) this.endRecurring(request.resource);
     if (!UNRECORDED.has(request.action)) {
@@ -214,6 +222,25 @@ export class NodeOperations {
       const exitStatus = action.expected;
       this.effects.push({ kind: 'answer', answer: { key, exitStatus } });
     }
+  }
+
+  /** It has no pending entry, which would replace the one that shows the resource's state. */
+  private beginReprobe(request: ResourceAction, { isRedefined }: Reprobe): void {
+    this.pending.set(request.userData, request);
+    const { agent = request.agent, parameters } = this.history.get(request.resource) ?? {};
+    if (isRedefined && parameters) {
+      this.redefinedProbes.begin(request);
+      const former = { ...request, agent, parameters: withParametersOf(parameters, request.parameters) };
+      this.effects.push({ kind: 'execute', action: former });
+    } else this.effects.push({ kind: 'execute', action: request });
+  }
+
+  private endReprobe(result: ActionResult, reprobe: Reprobe): void {
+    const { resource, agent, action, userData: key } = result.request;
+    // The answer is the status that the DC expects of every probe.
+    if (confirms(reprobe, result) && this.history.isConclusive(resource))
+      this.effects.push({ kind: 'answer', answer: { key, exitStatus: Exit.notRunning } });
+    else this.history.replace(result, this.metadata.traitsFor(agent, action));
   }
 
   /** After a failed start, a stop first gets the parameters of that start. */
@@ -275,16 +302,20 @@ export class NodeOperations {
       this.withdraw(result.request, result.exitReason);
       return;
     }
-    const next = this.failedStartStops.next(result);
+    const isReprobe = reprobeIn(result.request) !== undefined;
+    const next = (isReprobe ? this.redefinedProbes : this.failedStartStops).next(result);
     if ('result' in next) {
       this.finish(next.result);
       return;
     }
     const { resource, action, userData: key, timeout: waitMs } = next.execute;
+    const cause = isReprobe
+      ? 'it was not found with its former parameters'
+      : 'its stop has failed with the parameters of its failed start';
     const text =
       action === 'stop'
         ? `Stopping ${resource} on ${this.node.name} with its former parameters: nothing runs with the new ones`
-        : `Probing ${resource} on ${this.node.name}: its stop has failed with the parameters of its failed start`;
+        : `Probing ${resource} on ${this.node.name}: ${cause}`;
     this.log('notice', text);
     this.effects.push({ kind: 'answer', answer: { key: '', exitStatus: Exit.ok, queued: { key, waitMs } } });
     this.effects.push({ kind: 'execute', action: next.execute });
@@ -299,6 +330,7 @@ export class NodeOperations {
     );
     const result: ActionResult = reported.status === 'error' && isState ? { ...reported, status: 'done' } : reported;
     const isAwaited = this.pending.delete(userData);
+    const reprobe = reprobeIn(request);
     this.effects.push(...logResult(result, this.node.name));
     const hasOutlivedJoin = this.listed.delete(userData);
     if (action === 'migrate_to' && (!isAwaited || hasOutlivedJoin)) this.history.endLateMigration(request, isAwaited);
@@ -312,7 +344,8 @@ export class NodeOperations {
         this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.error, refused: 'cancelled' } });
     } else if (UNRECORDED.has(action)) {
       this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.ok } });
-    } else this.record(result);
+    } else if (reprobe?.recorded !== undefined) this.endReprobe(result, reprobe);
+    else this.record(result);
   }
 
   /** Whether the DC's order or a change of state explains the end of a recurring operation. */

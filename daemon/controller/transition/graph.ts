@@ -1,5 +1,6 @@
 import { type Destination, destinationsIn } from '../../../cib/document/destinations.js';
 import { DOUBLE_RUN, type DoubleRun, readDoubleRun } from '../../../cib/document/double-runs.js';
+import { type ReprobeRecord, reprobesIn } from '../../../cib/document/reprobes.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
@@ -33,6 +34,9 @@ export interface TransitionGraph {
   readonly doubleRuns: readonly DoubleRun[];
   /** What the status section is to record. Undefined if it needs no change. */
   readonly destinations?: readonly Destination[] | undefined;
+  /** What is unmanaged, and the probes that are due. The status section has the same, unless `changesReprobes`. */
+  readonly reprobes?: ReprobeRecord | undefined;
+  readonly changesReprobes?: boolean;
   readonly synapses: readonly Synapse[];
   /** The resources that were active when the transition was calculated. Empty unless an action has a limit. */
   readonly holdings: readonly Holding[];
@@ -129,6 +133,8 @@ export function readGraph(root: Element): TransitionGraph {
     restarts: root.get('restarts')?.split(' ') ?? [],
     doubleRuns: root.elements(DOUBLE_RUN).map(readDoubleRun),
     destinations: destinationsIn(root),
+    reprobes: reprobesIn(root),
+    changesReprobes: root.has('changes-reprobes'),
     synapses: root.elements('synapse').map(readSynapse),
     holdings: root.child('interlock')?.elements('holding').map(readHolding) ?? [],
   };

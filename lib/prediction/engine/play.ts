@@ -12,9 +12,11 @@ import { isPrimitive, primitivesOf } from '../../../cib/cluster/model/relations.
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { servesClients } from '../../../cib/cluster/placement/services.js';
+import { setReprobes } from '../../../cib/document/reprobes.js';
 import { int } from '../../../cib/number/int.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { reprobeOf } from '../../scheduler/actions/reprobes.js';
 import { eventKind } from '../../scheduler/graph/graph-xml.js';
 import { type ActionResult, execute, executeTimed } from '../../simulation/execute.js';
 import { CLEANUP_TASKS } from './agent-model.js';
@@ -32,6 +34,7 @@ import { isAborted } from './idle.js';
 import { isImpossibleFencing, performOnNode } from './node-actions.js';
 import { updateScores } from './promotion.js';
 import { disconnect, eraseRemoteHistory, probeFinds } from './reconnection.js';
+import { endReprobes, playReprobe } from './reprobes.js';
 import { endStray, keepActive } from './strays.js';
 import { type Fault, instanceKey, type World } from './world.js';
 
@@ -74,6 +77,7 @@ export function play(
   const all = cluster.graph?.synapses ?? [];
   // The DC retries failed fencing, and meanwhile completes the actions that do not depend on it.
   const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
+  if (cluster.graph?.reprobes) setReprobes(world.cib.child('status'), cluster.graph.reprobes);
   let unwritten = cluster.graph?.destinations;
   const run = ({ action }: Synapse): ActionResult => {
     if (unwritten && !action.pseudo && changesRole(action.task)) {
@@ -85,6 +89,10 @@ export function play(
   };
   if (world.times) executeTimed({ synapses }, run, world.times);
   else execute({ synapses }, run, true);
+  endReprobes(
+    world,
+    played.operations.flatMap(({ action }) => reprobeOf(action) ?? []),
+  );
   const { length } = played.performed;
   resumeMigrations(world, origin, played);
   played.resumed = played.performed.slice(length);
@@ -134,6 +142,12 @@ function perform(world: World, origin: Cluster, action: Action, played: PlayedTr
   played.operations.push({ ...operation, action, fault });
   if (fault?.exit)
     world.assumptions.add(`${fault.resource} fails on ${node.name} with status ${fault.exit} again, as it did before`);
+  const { recorded, mustReplace } = reprobeOf(action) ?? {};
+  if (!fault && recorded !== undefined) {
+    const result = playReprobe(world, operation, recorded, mustReplace);
+    if (result !== 'done') played.hasNewState = true;
+    return result;
+  }
   if (!fault && probeFinds(world, operation)) {
     played.hasNewState = true;
     return 'failed';
@@ -157,7 +171,7 @@ function faultOf(
   expected: number,
 ): Fault | undefined {
   if (intervalMs > 0) {
-    // A monitor that resumes after maintenance mode finds what has crashed meanwhile.
+    // On Pacemaker, a monitor that resumes after maintenance mode finds what has crashed meanwhile.
     const isDown = task === 'monitor' && facts.crashed.has(instanceKey(primitive, node));
     return isDown && expected !== Exit.notRunning ? { resource: primitive.id, task, node: node.name } : undefined;
   }

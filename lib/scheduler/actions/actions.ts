@@ -9,10 +9,12 @@ import { kindOf } from '../kinds/kind.js';
 import { checkActive } from './changes.js';
 import { clearFailures, clearFailuresOfRemoved } from './clear.js';
 import { scheduleProbes } from './probe.js';
+import { findReprobes } from './reprobes.js';
 import { createPrecautions } from './secrets.js';
 
 export function createActions(cluster: Cluster): void {
   checkParameters(cluster);
+  findReprobes(cluster);
   if (cluster.options.startupProbes) scheduleProbes(cluster);
   if (cluster.options.stopRemovedResources) clearFailuresOfRemoved(cluster);
   for (const resource of cluster.resources) kindOf(resource).createActions(resource);

@@ -11,6 +11,7 @@ import { isConnected, isLostRemoteNode } from '../orderings/remote.js';
 import { resourceAction } from './create.js';
 import { fenceUnreachable } from './fence.js';
 import { EXPECT_PROMOTED, EXPECT_STOPPED } from './recurring.js';
+import { instanceToReprobe, isReprobeDue, markReprobe } from './reprobes.js';
 import { orderAfterUnfencing } from './unfence.js';
 
 /** Schedules probes wherever a resource's state is unknown. */
@@ -36,7 +37,7 @@ function wasLostBeforeProbes({ cib, options, resources }: Cluster, node: Node): 
 
 const isUnprobed = (resource: Resource, node: Node): boolean =>
   isPrimitive(resource)
-    ? canProbeOn(resource, node) && needsProbe(resource, node)
+    ? canProbeOn(resource, node) && !resource.probed.has(node) && allowsProbe(resource, node)
     : resource.children.some((child) => isUnprobed(child, node));
 
 /** Returns whether any probe was created. */
@@ -61,7 +62,9 @@ const mayBeNestedOn = ({ remoteNestingAllowed, cluster }: Resource, { remote }: 
 
 /** Probe a primitive on a node, unless its state there is known or implied. */
 export function probePrimitive(primitive: Resource, node: Node): boolean {
-  if (!canProbeOn(primitive, node) || !needsProbe(primitive, node)) return false;
+  if (primitive.probed.has(node) && !isReprobeDue(primitive, node)) return false;
+  if (!canProbeOn(primitive, node) || !allowsProbe(primitive, node)) return false;
+  const reprobed = instanceToReprobe(primitive, node);
   const top = topResource(primitive);
   if (isGuest(node)) {
     const guest = node.remote.container;
@@ -74,7 +77,8 @@ export function probePrimitive(primitive: Resource, node: Node): boolean {
       return false;
     }
   }
-  scheduleProbe(primitive, node);
+  const probe = scheduleProbe(reprobed ?? primitive, node);
+  if (reprobed) markReprobe(probe, reprobed, node);
   return true;
 }
 
@@ -84,9 +88,9 @@ export function scheduleProbe(primitive: Resource, node: Node): Action {
   return probe;
 }
 
-function needsProbe(primitive: Resource, node: Node): boolean {
-  const { container, isRemoteConnection, removed, probed, exclusiveProbes, candidates } = primitive;
-  if (removed || probed.has(node)) return false;
+function allowsProbe(primitive: Resource, node: Node): boolean {
+  const { container, isRemoteConnection, removed, exclusiveProbes, candidates } = primitive;
+  if (removed) return false;
   if (container && !isRemoteConnection && !mayContainOn(container, node)) return false;
   const candidate = candidates.get(node);
   if (exclusiveProbes || topResource(primitive).exclusiveProbes) {

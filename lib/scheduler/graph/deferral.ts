@@ -7,6 +7,7 @@ import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import { cloneOf, isPrimitive, outermost, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { pseudoAction } from '../actions/cluster-action.js';
+import { isReprobe } from '../actions/reprobes.js';
 import { usesSecret } from '../actions/secrets.js';
 import { addInputs } from './inputs.js';
 import { isProbe } from './probe-guards.js';
@@ -34,6 +35,7 @@ export function mayChangePlan({ action, inputs }: Synapse): boolean {
   const { resource, node } = action;
   if (inputs.length > 0 || !resource || !isProbe(action)) return false;
   if (resource.activeNodes.length === 0 || cloneOf(resource) || resource.multipleActive === 'block') return true;
+  if (isReprobe(action)) return true;
   // Without its secret, the probe bans the resource from the node.
   return usesSecret(resource, node);
 }

@@ -10,8 +10,9 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { servesAlone } from '../../../cib/cluster/serving.js';
 import { destinationsXml } from '../../../cib/document/destinations.js';
 import { DOUBLE_RUN } from '../../../cib/document/double-runs.js';
+import { REPROBES, reprobesXml } from '../../../cib/document/reprobes.js';
 import { holdsIn, restartOf } from '../../../cib/merge/holds.js';
-import { Element } from '../../../cib/xml/element.js';
+import { Element, equal } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesWithMaintenanceChange } from './graph.js';
 import { holdingsXml } from './holdings.js';
@@ -22,7 +23,7 @@ import { interlockLimits } from './limits.js';
 const HEADER = ['cluster-delay', 'fencing-timeout'] as const;
 
 /** The transition graph as XML, for the controller and for `crm_simulate -G`. */
-export function graphXml(cluster: Cluster, { synapses, destinations }: Graph, transitionId = 1): Element {
+export function graphXml(cluster: Cluster, { synapses, destinations, reprobes }: Graph, transitionId = 1): Element {
   const { options } = cluster;
   const root = new Element('transition_graph');
   const option = (name: string): string => options.text.get(name) ?? '';
@@ -43,6 +44,11 @@ export function graphXml(cluster: Cluster, { synapses, destinations }: Graph, tr
   for (const element of inheritedXml(cluster)) root.append(element);
   for (const run of cluster.safeguards ? doubleRunsOf(cluster) : []) root.append(new Element(DOUBLE_RUN, { ...run }));
   if (destinations) root.append(destinationsXml(destinations));
+  if (reprobes) {
+    const stored = cluster.cib.child('status')?.child(REPROBES);
+    const record = root.append(reprobesXml(reprobes));
+    if (!stored || !equal(stored, record)) root.set('changes-reprobes', 'true');
+  }
   if (limits.some((limit) => limit !== undefined))
     root.append(holdingsXml(cluster.cib, (id) => cluster.nodesById.has(id)));
   return root;

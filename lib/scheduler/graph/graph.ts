@@ -17,6 +17,7 @@ import { belongsInGraph, inputBelongs, mergeInputs } from './inclusion.js';
 import { breakGuestFencingLoops, breakLoops } from './loops.js';
 import { addProbeGuards, probeBeforeFencingTargets } from './probe-guards.js';
 import { passOverLostNodes } from './quorum-stops.js';
+import { awaitReprobes } from './reprobe-guards.js';
 
 /**
  * Collects the actions to execute, each with its inputs. This merges and clears the ordering
@@ -38,6 +39,7 @@ export function makeGraph(cluster: Cluster): Graph {
   if (cluster.haveRemoteNodes && cluster.safeguards) breakGuestFencingLoops(graph);
   if (cluster.haveRemoteNodes && cluster.safeguards) probeBeforeFencingTargets(cluster, graph);
   if (cluster.haveRemoteNodes && cluster.safeguards) deferMoves(cluster, graph);
+  awaitReprobes(cluster, graph);
   deferStops(cluster, graph);
   deferStarts(cluster, graph);
   addProbeGuards(cluster, graph);

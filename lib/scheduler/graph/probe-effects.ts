@@ -47,10 +47,10 @@ const rebalances = ({ resource, node }: Action): boolean =>
   resource.assigned !== node &&
   resource.candidates.get(node as Node)?.score === resource.assignedScore;
 
-/** @returns a function that gives those of the interruptions which a probe can make needless */
-export function effectsOfProbes(cluster: Cluster, interruptions: readonly Action[]): (probe: Action) => Action[] {
+/** @returns a function that adds to resources those which colocations, capacity or mandatory orders make depend on them */
+export function dependantsIn(cluster: Cluster, leaders = leadersOf(cluster)): (first: readonly Link[]) => Set<Link> {
   const links = new Map<Link, Link[]>();
-  for (const [resource, leader] of leadersOf(cluster)) {
+  for (const [resource, leader] of leaders) {
     addTo(links, resource, leader);
     addTo(links, leader, resource);
   }
@@ -59,11 +59,16 @@ export function effectsOfProbes(cluster: Cluster, interruptions: readonly Action
   for (const { flags, firstResource, firstAction, thenResource, thenAction } of cluster.orderings)
     if ((flags & (MANDATORY | OrderingFlag.minRunnable)) !== 0)
       addTo(links, linkOf(firstResource, firstAction), linkOf(thenResource, thenAction));
-  const withLinked = (first: readonly Link[]): Set<Link> => {
+  return (first) => {
     const found = new Set(first);
     for (const each of found) for (const next of links.get(each) ?? []) found.add(next);
     return found;
   };
+}
+
+/** @returns a function that gives those of the interruptions which a probe can make needless */
+export function effectsOfProbes(cluster: Cluster, interruptions: readonly Action[]): (probe: Action) => Action[] {
+  const withLinked = dependantsIn(cluster);
   const balancing = withLinked(interruptions.filter(rebalances).map(ownerOf));
   return (probe) => {
     const linked = withLinked([ownerOf(probe)]);

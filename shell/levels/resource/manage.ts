@@ -28,7 +28,7 @@ export const UNMANAGE = command({
 export const MAINTENANCE = command({
   name: 'maintenance',
   summary: 'Enable or disable maintenance mode for resources',
-  help: 'In maintenance mode, the cluster neither manages nor monitors the resource. The default is `on`. If you have started, stopped or promoted it by hand, `refresh` it before `off`. If a group is in maintenance mode, `off` for one member affects only that member.',
+  help: 'In maintenance mode, the cluster neither manages nor monitors the resource. The default is `on`. After `off`, the cluster probes the resource on every node before it acts. Pacemaker does not, so there `refresh` it first if you have started, stopped or promoted it by hand. If a group is in maintenance mode, `off` for one member affects only that member.',
   examples: ['maintenance vip', 'maintenance vip off'],
   effect: 'edits',
   grammar: sequence({

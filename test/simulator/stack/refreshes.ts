@@ -64,7 +64,7 @@ function drawDependants(random: Random, features: Features): string {
   return `<configuration><resources>${xml}</resources><constraints>${constraints.join('')}</constraints></configuration>`;
 }
 
-async function waitForIdle(run: Run): Promise<void> {
+export async function waitForIdle(run: Run): Promise<void> {
   do {
     await run.until('the cluster is idle', () => run.site.isIdle);
     await run.pass(QUIET_MS, () => !run.site.isIdle);

@@ -1,4 +1,4 @@
-/** A service is stopped by hand in maintenance mode, and then refreshed. */
+/** A service is stopped by hand in maintenance mode, and then refreshed or managed again. */
 import t from 'tap';
 import { startLab } from '../../../harness/lab-shell.js';
 
@@ -25,6 +25,25 @@ for (const [begin, end] of [
     t.match(await sh(refresh('--follow')), { status: 0, output: /web was found stopped on node1/ });
     t.match(await sh(resume), { status: 0 });
   });
+
+for (const [begin, end] of [
+  ['resource unmanage web', 'resource manage web'],
+  ['node maintenance node1', 'node ready node1'],
+])
+  t.test(`${end} finds the service stopped, and starts it without a failure`, async (t) => {
+    const { status, output } = await sh(`crm -w ${begin}; rm $T/web; crm --follow ${end}`);
+    t.equal(status, 0, output);
+    t.match(output, /web was found stopped on node1/);
+    t.notMatch(output, /FAILED|cib undo|refresh/);
+    t.match(await sh('test -e $T/web'), { status: 0 });
+  });
+
+t.test('so it does if a dependant must restart for that', async (t) => {
+  const { status, output } = await sh('crm -w maintenance on; rm $T/db; crm --follow maintenance off');
+  t.equal(status, 0, output);
+  t.match(output, /db was found stopped on node1/);
+  t.notMatch(output, /FAILED|cib undo|did not foresee/);
+});
 
 t.test('a refresh fails if the cluster then stops a managed dependant', async (t) => {
   const refresh = 'crm -o core.idle_timeout=50 --follow resource refresh';

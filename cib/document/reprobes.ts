@@ -1,0 +1,88 @@
+/**
+ * The histories that an operator may have outdated by hand. The status section and a transition graph have the same
+ * record. See docs/design/reprobes.md.
+ */
+import { int } from '../number/int.js';
+import { Element } from '../xml/element.js';
+
+export const REPROBES = 'reprobes';
+
+/** An unmanaged resource, a node in maintenance mode, or a resource that is active on such a node. */
+export interface Unmanaged {
+  /** A primitive. An anonymous instance has no number. */
+  readonly resource?: string | undefined;
+  readonly node?: string | undefined;
+}
+
+export interface ReprobeRecord {
+  /** Incremented when anything becomes managed again. Only a probe of the present round counts. */
+  readonly round: number;
+  readonly unmanaged: readonly Unmanaged[];
+  /** The names of the nodes that have yet to probe, by resource. */
+  readonly due: ReadonlyMap<string, readonly string[]>;
+}
+
+export const NO_REPROBES: ReprobeRecord = { round: 0, unmanaged: [], due: new Map() };
+
+/** @param parent a status section or a transition graph */
+export function reprobesIn(parent: Element | undefined): ReprobeRecord | undefined {
+  const record = parent?.child(REPROBES);
+  if (!record) return undefined;
+  return {
+    round: int(record.get('round'), 0),
+    unmanaged: record.elements('unmanaged').map((each) => ({ resource: each.get('resource'), node: each.get('node') })),
+    due: new Map(
+      record.elements('due').map((each) => [each.get('resource') ?? '', each.get('nodes')?.split(' ') ?? []]),
+    ),
+  };
+}
+
+export function reprobesXml({ round, unmanaged, due }: ReprobeRecord): Element {
+  const record = new Element(REPROBES, { round: String(round) });
+  for (const { resource, node } of unmanaged)
+    record.append(new Element('unmanaged', { ...(resource && { resource }), ...(node && { node }) }));
+  for (const [resource, nodes] of due) record.append(new Element('due', { resource, nodes: nodes.join(' ') }));
+  return record;
+}
+
+export const isEmptyRecord = ({ unmanaged, due }: ReprobeRecord): boolean => unmanaged.length + due.size === 0;
+
+/** What the scheduler says about a probe that the record demands. */
+export interface Reprobe {
+  readonly round: number;
+  /** As in the record. */
+  readonly resource: string;
+  readonly node: string;
+  /** The exit status that fits the node's history. Absent if it has none, which makes this an ordinary probe. */
+  readonly recorded?: number | undefined;
+  /** The result replaces the history even if it fits, as after a failure that no recovery has followed. */
+  readonly mustReplace?: boolean | undefined;
+  /** The resource is active there with another agent or other parameters than the configuration has. */
+  readonly isRedefined?: boolean | undefined;
+  /** It runs a guest node, which would count as lost without this history. */
+  readonly hasGuest?: boolean | undefined;
+}
+
+/** The meta-attribute of such a probe, with the `Reprobe` as JSON. */
+export const REPROBE = 'reprobe';
+
+export const readReprobe = (text: string | undefined): Reprobe | undefined =>
+  text === undefined ? undefined : JSON.parse(text);
+
+/** The record after these probes have ended. */
+export function withoutReprobes(record: ReprobeRecord, ended: readonly Reprobe[]): ReprobeRecord {
+  const due = new Map(record.due);
+  for (const { round, resource, node } of ended) {
+    if (round !== record.round) continue;
+    const nodes = due.get(resource)?.filter((each) => each !== node) ?? [];
+    if (nodes.length > 0) due.set(resource, nodes);
+    else due.delete(resource);
+  }
+  return { ...record, due };
+}
+
+/** Replaces the record in a copy of the status section. */
+export function setReprobes(status: Element | undefined, record: ReprobeRecord): void {
+  status?.child(REPROBES)?.remove();
+  if (!isEmptyRecord(record)) status?.append(reprobesXml(record));
+}

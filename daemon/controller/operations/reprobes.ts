@@ -1,0 +1,51 @@
+/** A node's side of the probe of a resource that has become managed again. See docs/design/reprobes.md. */
+import { Exit, effectiveExit } from '../../../cib/cluster/history/operation.js';
+import { REPROBE, type Reprobe, readReprobe } from '../../../cib/document/reprobes.js';
+import type { ActionResult, ResourceAction } from '../../../lib/clients/executor/executor.js';
+import type { NextStep } from './failed-start-stops.js';
+import { findsActive } from './resource-history.js';
+
+export const reprobeIn = ({ parameters }: Pick<ResourceAction, 'parameters'>): Reprobe | undefined =>
+  readReprobe(parameters[`CRM_meta_${REPROBE}`]);
+
+const findsStopped = ({ status, exitStatus }: ActionResult): boolean =>
+  status === 'done' && exitStatus === Exit.notRunning;
+
+/** Whether the result is the state that the scheduler has read from the history. */
+export const confirms = ({ recorded, mustReplace }: Reprobe, { status, exitStatus }: ActionResult): boolean =>
+  !mustReplace && status === 'done' && effectiveExit(exitStatus) === recorded;
+
+interface Attempt {
+  readonly configured: ResourceAction;
+  /** Of the probe with the former definition. */
+  readonly first?: ActionResult;
+}
+
+/**
+ * A resource whose restart is due is probed with the agent and parameters that have started it. If that does not find
+ * it, an operator may have restarted it, so it is probed with the configured ones.
+ */
+export class RedefinedProbes {
+  /** By the transition key, which both probes share. */
+  private readonly attempts = new Map<string, Attempt>();
+
+  begin(configured: ResourceAction): void {
+    this.attempts.set(configured.userData, { configured });
+  }
+
+  next(result: ActionResult): NextStep {
+    const { request, status } = result;
+    const attempt = this.attempts.get(request.userData);
+    if (!attempt) return { result };
+    this.attempts.delete(request.userData);
+    const { configured, first } = attempt;
+    if (status === 'notConnected' || status === 'cancelled' || (!first && findsActive(result))) return { result };
+    if (!first) {
+      this.attempts.set(request.userData, { configured, first: result });
+      // The new digests must replace the recorded ones, even if the role is the same.
+      const reprobe = JSON.stringify({ ...reprobeIn(configured), mustReplace: true });
+      return { execute: { ...configured, parameters: { ...configured.parameters, [`CRM_meta_${REPROBE}`]: reprobe } } };
+    }
+    return { result: findsActive(result) || findsStopped(first) ? result : first };
+  }
+}

@@ -1,0 +1,128 @@
+/** Decides what is probed because it has become managed again, and what the DC is to record. See docs/design/reprobes.md. */
+import { Exit } from '../../../cib/cluster/history/operation.js';
+import { canChangeByHand, hasOpenFailure, reprobeRecordOf } from '../../../cib/cluster/history/outdated.js';
+import type { Action } from '../../../cib/cluster/model/action.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { Role } from '../../../cib/cluster/model/role.js';
+import { operationsOn } from '../../../cib/cluster/placement/instances.js';
+import {
+  isEmptyRecord,
+  NO_REPROBES,
+  REPROBE,
+  type Reprobe,
+  type ReprobeRecord,
+  readReprobe,
+  type Unmanaged,
+} from '../../../cib/document/reprobes.js';
+import { addTo } from '../../../cib/order/lists.js';
+import { clusterOptions } from '../../../cib/view/view.js';
+import { PREVIOUS_DC_BUILD } from '../../os/previous-release.js';
+
+interface Reprobes {
+  readonly round: number;
+  readonly unmanaged: readonly Unmanaged[];
+  /** Nodes by resource. */
+  readonly due: ReadonlyMap<string, ReadonlySet<Node>>;
+  /** The `pairKey` of those that `resource-discovery` allows. */
+  readonly allowed: Set<string>;
+}
+
+const known = new WeakMap<Cluster, Reprobes>();
+
+const pairKey = ({ resource = '', node = '' }: Unmanaged): string => `${resource} ${node}`;
+
+/** Whether the cluster's DC probes what becomes managed again. */
+export const probesWhenManaged = ({ safeguards, run, cib }: Cluster): boolean =>
+  (safeguards || run.recordsDestinations === true) &&
+  !clusterOptions(cib).usual('dc-version')?.endsWith(PREVIOUS_DC_BUILD);
+
+function unmanagedIn(cluster: Cluster, primitives: readonly Resource[]): Map<string, Unmanaged> {
+  const lacksDevice = cluster.options.fencingEnabled && !cluster.haveFencing;
+  const all: Unmanaged[] = primitives.flatMap((each) =>
+    lacksDevice || !each.isConfiguredManaged ? { resource: printableId(each) } : [],
+  );
+  for (const { maintenance, name, running } of cluster.nodes) {
+    if (!maintenance) continue;
+    all.push({ node: name });
+    for (const each of running) if (canChangeByHand(each)) all.push({ resource: printableId(each), node: name });
+  }
+  return new Map(all.map((each) => [pairKey(each), each]));
+}
+
+/** Compares what is unmanaged with the DC's record. Runs before the probes are scheduled. */
+export function findReprobes(cluster: Cluster): void {
+  const primitives = primitivesOf(cluster).filter(canChangeByHand);
+  const unmanaged = unmanagedIn(cluster, primitives);
+  const record = reprobeRecordOf(cluster);
+  if ((record === NO_REPROBES && unmanaged.size === 0) || !probesWhenManaged(cluster)) return;
+  const released = record.unmanaged.filter((each) => !unmanaged.has(pairKey(each)));
+  const resources = new Set(released.map(({ resource }) => resource));
+  const nodes = new Set(released.flatMap(({ resource, node }) => (resource ? [] : node)));
+  const due = new Map<string, Set<Node>>();
+  for (const id of new Set(primitives.map(printableId))) {
+    const isDue = ({ name }: Node): boolean =>
+      resources.has(id) || nodes.has(name) || record.due.get(id)?.includes(name) === true;
+    due.set(id, new Set(cluster.nodes.filter(isDue)));
+  }
+  const round = record.round + Number(released.length > 0);
+  known.set(cluster, { round, unmanaged: [...unmanaged.values()], due, allowed: new Set() });
+}
+
+export const isReprobeDue = (primitive: Resource, node: Node): boolean =>
+  known.get(primitive.cluster)?.due.get(printableId(primitive))?.has(node) === true;
+
+/**
+ * Called for each primitive that may be probed on a node.
+ * @returns the instance to probe if the record demands it: for an anonymous clone, the one that counts as active there
+ */
+export function instanceToReprobe(primitive: Resource, node: Node): Resource | undefined {
+  if (!isReprobeDue(primitive, node)) return undefined;
+  const resource = printableId(primitive);
+  known.get(primitive.cluster)?.allowed.add(pairKey({ resource, node: node.name }));
+  return (!primitive.unique && node.running.find((each) => printableId(each) === resource)) || primitive;
+}
+
+function recordedExit({ activeNodes, role }: Resource, node: Node): number {
+  if (!activeNodes.includes(node)) return Exit.notRunning;
+  return role === Role.promoted ? Exit.runningPromoted : Exit.ok;
+}
+
+export function markReprobe(probe: Action, primitive: Resource, node: Node): void {
+  const { cluster, probed, activeNodes, parameterChange, startPending, contained } = primitive;
+  const isActive = activeNodes.includes(node);
+  const reprobe: Reprobe = {
+    round: known.get(cluster)?.round ?? 0,
+    resource: printableId(primitive),
+    node: node.name,
+    recorded: probed.has(node) ? recordedExit(primitive, node) : undefined,
+    mustReplace: hasOpenFailure(operationsOn(primitive, node)) || undefined,
+    isRedefined: (isActive && (parameterChange !== undefined || startPending)) || undefined,
+    hasGuest: (isActive && contained.some(({ isRemoteConnection }) => isRemoteConnection)) || undefined,
+  };
+  probe.setMeta(REPROBE, JSON.stringify(reprobe));
+  // A result that is recorded must read like that of a first probe.
+  probe.setMeta('op_target_rc', String(Exit.notRunning));
+}
+
+export const isReprobe = ({ task, meta }: Action): boolean => task === 'monitor' && meta.has(REPROBE);
+
+export const reprobeOf = ({ meta }: Action): Reprobe | undefined => readReprobe(meta.get(REPROBE));
+
+/** @returns the record for the status section; undefined if that has none, and needs none */
+export function decideReprobes(cluster: Cluster): ReprobeRecord | undefined {
+  const reprobes = known.get(cluster);
+  if (!reprobes) return undefined;
+  const { round, unmanaged, allowed } = reprobes;
+  // A lost node can return with its history.
+  const mayReturn = ({ online, unclean, name }: Node): boolean =>
+    (!online || unclean) && (cluster.history.get(name)?.size ?? 0) > 0;
+  const due = new Map<string, string[]>();
+  for (const [resource, nodes] of reprobes.due)
+    for (const node of nodes)
+      if (allowed.has(pairKey({ resource, node: node.name })) || mayReturn(node)) addTo(due, resource, node.name);
+  const record = { round, unmanaged, due };
+  return isEmptyRecord(record) && reprobeRecordOf(cluster) === NO_REPROBES ? undefined : record;
+}

@@ -1,0 +1,73 @@
+import t from 'tap';
+import { parameterDigest } from '../../../../cib/cluster/operations/digest.js';
+import type { Reprobe } from '../../../../cib/document/reprobes.js';
+import { PreviousReprobes } from '../../../../daemon/controller/dc/previous-reprobes.js';
+import type { ClusterNodes } from '../../../../daemon/controller/nodes/nodes.js';
+import { NodeOperations } from '../../../../daemon/controller/operations/operations.js';
+import type { GraphAction } from '../../../../daemon/controller/transition/graph.js';
+
+const NODE = { id: '1', name: 'n1' };
+const AGENT = { standard: 'lsb', type: 'db' };
+
+function actionOf(task: string, port: string, reprobe?: Partial<Reprobe>): GraphAction {
+  const meta = reprobe && { CRM_meta_reprobe: JSON.stringify({ round: 1, resource: 'db', node: 'n1', ...reprobe }) };
+  const times = { timeout: 1000, interval: 0, lockedAt: 0 };
+  const rest = { id: 1, key: '', noWait: false, inCib: false, downed: [], expected: task === 'monitor' ? 7 : 0 };
+  const resource = { id: 'db', agent: AGENT };
+  return { kind: 'resource', task, node: NODE, resource, parameters: { port, ...meta }, ...times, ...rest };
+}
+
+/**
+ * Starts db on port 1, and probes it once it is configured for port 2.
+ * @param exits the agent's answer to a probe, by port
+ */
+function probeRedefined(exits: Readonly<Record<string, number>>) {
+  const operations = new NodeOperations(NODE, 'cluster', () => 0);
+  let call = 0;
+  const run = (action: GraphAction): void => {
+    const effects = [...operations.step({ kind: 'asked', action, key: `1:${call}:${action.expected}:term` })];
+    for (const effect of effects) {
+      if (effect.kind !== 'execute') continue;
+      const request = effect.action;
+      const exitStatus = request.action === 'start' ? 0 : (exits[request.parameters['port'] ?? ''] ?? 7);
+      const times = { ranAt: 0, changedAt: 0, executionTime: 0, queueTime: 0 };
+      const result = {
+        request,
+        call: ++call,
+        status: 'done',
+        exitStatus,
+        exitReason: '',
+        output: '',
+        ...times,
+      } as const;
+      effects.push(...operations.step({ kind: 'ended', result }));
+    }
+  };
+  run(actionOf('start', '1'));
+  run(actionOf('monitor', '2', { recorded: 0, isRedefined: true }));
+  const history = operations.history.get('db');
+  const last = history?.entries.get('db_last_0');
+  const port = ['1', '2'].find((each) => parameterDigest(new Map([['port', each]])) === last?.get('op-digest'));
+  return `${last?.get('operation')} ${last?.get('rc-code')}, digest ${port}, stop ${history?.parameters?.['port']}`;
+}
+
+t.test('a resource whose restart is due is probed with the parameters that started it', async (t) => {
+  t.equal(probeRedefined({ 1: 0 }), 'start 0, digest 1, stop 1', 'unchanged');
+  t.equal(probeRedefined({ 1: 8 }), 'monitor 8, digest 1, stop 1', 'promoted by hand');
+  t.equal(probeRedefined({ 2: 0 }), 'monitor 0, digest 2, stop 2', 'restarted by hand');
+  t.equal(probeRedefined({ 1: 6, 2: 0 }), 'monitor 0, digest 2, stop 2', 'the former parameters no longer work');
+  t.equal(probeRedefined({}), 'monitor 7, digest 2, stop 2', 'stopped by hand');
+  t.equal(probeRedefined({ 1: 1 }), 'monitor 1, digest 1, stop 1', 'failed');
+});
+
+t.test('a node of the previous release is refreshed, unless that would hide a restart or a guest', async (t) => {
+  const previous = new PreviousReprobes();
+  const nodes = { byName: () => ({ id: 1 }) } as unknown as ClusterNodes;
+  const sent = (reprobe: Partial<Reprobe>) => previous.adapt(actionOf('monitor', '1', reprobe), nodes)?.task;
+  const all = () =>
+    [{}, { recorded: 0 }, { recorded: 0, isRedefined: true }, { recorded: 0, hasGuest: true }].map(sent);
+  previous.synced(1, { kind: 'synced', term: 't', round: 1 });
+  t.same(all(), ['monitor', 'delete', undefined, undefined]);
+  previous.synced(1, { kind: 'synced', term: 't', round: 2, reprobes: true });
+  t.same(all(), ['monitor', 'monitor', 'monitor', 'monitor'], 'after its upgrade');
+});
