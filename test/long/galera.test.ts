@@ -29,6 +29,16 @@ const STAGES: Record<string, Stage> = {
     await assertRecovered(t, hosts, galera);
   },
 
+  async 'the end of maintenance mode interrupts no server'(t, hosts) {
+    const servers = () => hosts.each((host) => hosts.run(host, 'pgrep -x mariadbd'));
+    const before = await servers();
+    await hosts.run('node1', 'crm -w maintenance on; crm -w maintenance off');
+    await hosts.run('node1', 'crm -w node maintenance node2; crm -w node ready node2');
+    t.match(await hosts.run('node1', 'crm_resource --wait; crm_mon -1'), 'Promoted: [ node1 node2 node3 ]');
+    t.same(await servers(), before);
+    await assertRecovered(t, hosts, galera);
+  },
+
   ...failoverStages(galera),
 
   async 'after a power failure, the bootstrap waits for the node with the newest data'(t, hosts) {

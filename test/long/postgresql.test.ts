@@ -70,6 +70,16 @@ const STAGES: Record<string, Stage> = {
     await assertNoLostRows(t, writer);
   },
 
+  async 'the end of maintenance mode interrupts no server'(t, hosts) {
+    const primary = await activeHost(hosts);
+    const servers = () => hosts.each((host) => hosts.run(host, POSTMASTER));
+    const before = await servers();
+    await hosts.run('node1', 'crm -w maintenance on; crm -w maintenance off');
+    await hosts.run('node1', `crm -w node maintenance ${primary}; crm -w node ready ${primary}`);
+    await waitForReplication(hosts);
+    t.same([await activeHost(hosts), await servers()], [primary, before]);
+  },
+
   async 'in maintenance mode, the servers outlast the cluster, and a stopped one stays so'(t, hosts) {
     const primary = await activeHost(hosts);
     const before = await hosts.run(primary, POSTMASTER);

@@ -103,6 +103,25 @@ const STAGES: Record<string, Stage> = {
     t.same(hosts.fenced, [`reboot ${server}`]);
   },
 
+  async 'the end of maintenance mode interrupts nothing, also after a move by hand'(t, hosts) {
+    const servers = () => hosts.each((host) => hosts.run(host, 'systemctl show -p MainPID --value apache2'));
+    await hosts.run('node1', 'crm -w configure rsc_defaults resource-stickiness=100; crm_resource --wait');
+    const before = await servers();
+    await hosts.run('node1', 'crm -w maintenance on; crm -w maintenance off');
+    t.same(await servers(), before);
+
+    const from = hosts.names[before.findIndex((pid) => pid !== '0\n')] as string;
+    const to = hosts.names.find((host) => host !== from) as string;
+    await hosts.run('node1', 'crm -w maintenance on');
+    await hosts.run(from, 'systemctl stop apache2; crm_resource --force-stop -r vip');
+    await hosts.run(to, 'crm_resource --force-start -r vip; systemctl start apache2');
+    const moved = await servers();
+    await hosts.run('node1', 'crm -w maintenance off; crm_resource --wait');
+    t.same(await servers(), moved);
+    t.match(await hosts.run('node1', 'crm_resource --locate -r apache'), to);
+    t.notMatch(await hosts.run('node1', 'crm_mon -1'), 'Failed Resource Actions');
+  },
+
   async 'daemons, logs and agents'(t, hosts) {
     const daemons = (await hosts.run('node1', 'ps -u hacluster -o args=')).match(/(?<=pacemaker-)\w+/g);
     t.same(daemons?.sort(), ['attrd', 'based', 'controld', 'schedulerd']);
