@@ -7,12 +7,12 @@ export const RESTART = 'restart';
 export interface RestartRecord {
   /** One for each resource and node. */
   readonly id: string;
-  /** The transition key of the resource's last operation there. The record applies while that is the last. */
+  /** The transition key of the resource's last operation there. The record applies while that, or a probe, is the last. */
   readonly operation: string;
 }
 
 /** The meta-attribute of a start or promotion by which the scheduler requests records, as JSON. */
 export const RECORD_RESTARTS = 'record_restarts';
 
-/** The meta-attribute of a stop that names the record which it fulfils. */
+/** The meta-attribute of a stop or start that names the record which it fulfils. */
 export const ENDS_RESTART = 'ends_restart';

@@ -414,6 +414,10 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     this.leadership.resign(reason);
   }
 
+  postponeEscalation(): void {
+    this.departure.postpone();
+  }
+
   finishJoin(): void {
     this.standing.joined(this.isQuorate());
     this.candidacy.joinedDc();

@@ -41,5 +41,5 @@ export async function unitsToStop(isUp: (unit: Unit) => Promise<boolean>, only?:
   return [...units];
 }
 
-/** `TimeoutStopSec` of pacemaker.service: a node stops only after its resources, which can take many minutes. */
+/** How long a command waits for pacemaker.service: a node stops only after its resources, which can take many minutes. */
 export const STOP_TIMEOUT_SECONDS = 1800;

@@ -17,6 +17,7 @@ import { handleChanges } from './actions/changes.js';
 import { scheduleNodeActions } from './actions/nodes.js';
 import { decideReprobes } from './actions/reprobes.js';
 import { createRequiredActions } from './actions/required.js';
+import { movesOn } from './assignment/assign.js';
 import { assignResources, colocateParts } from './assignment/assignment.js';
 import { applyNodeCriteria } from './assignment/criteria.js';
 import { applyNodeHealth } from './assignment/health.js';
@@ -28,7 +29,7 @@ import { passOverFencedRemotes } from './graph/deferred-moves.js';
 import { decideDestinations } from './graph/destinations.js';
 import { makeGraph } from './graph/graph.js';
 import { withoutWaiting } from './graph/in-flight.js';
-import { requireOwedRestarts } from './graph/owed-restarts.js';
+import { endOwedRestarts, requireOwedRestarts } from './graph/owed-restarts.js';
 import { delaysPromotion } from './kinds/clone/promote.js';
 import { attachKinds } from './kinds/kinds.js';
 import { applyOrderings } from './orderings/apply.js';
@@ -69,6 +70,7 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], corre
   requireOwedRestarts(cluster);
   assignResources(cluster);
   createActions(cluster);
+  endOwedRestarts(cluster);
   markBegun(cluster);
   // Precedes node actions, because a lost connection may require fencing.
   orderRemoteActions(cluster);
@@ -92,13 +94,13 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], corre
 
 /**
  * A node can be unfenced once its resources have stopped, a resource can move on or reload once its migration has
- * ended, and a replica can be promoted once the intended primary has started.
+ * ended or been abandoned, and a replica can be promoted once the intended primary has started.
  * @param fences the end of the fencing will start a transition, and a recheck would repeat one that keeps failing
  */
 function needsSequel({ task, pseudo, node, resource, migrationAbort }: Action, fences: boolean): boolean {
   if (resource?.parameterChange === 'reload' && (task === 'migrate_from' || migrationAbort)) return true;
-  if (task === 'start') return !fences && !pseudo && resource !== undefined && delaysPromotion(resource);
+  if (task === 'start')
+    return !fences && !pseudo && resource !== undefined && (delaysPromotion(resource) || movesOn(resource));
   if (task === 'stop') return !pseudo && node?.staysFenced === true;
-  if (task !== 'migrate_from' || !resource?.migrationTarget) return false;
-  return resource.candidates.scores.some((score) => score > resource.assignedScore);
+  return task === 'migrate_from' && resource !== undefined && movesOn(resource);
 }

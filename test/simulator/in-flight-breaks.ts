@@ -338,6 +338,29 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'the DC writes no record of a restart',
     'a database recovers during the long start of its client, which the next DC restarts',
     /the sequence is/,
-    edit('daemon/controller/dc/dispatch.js', '...recordRestarts(action)', ''),
+    edit('daemon/controller/dc/dc.js', '!this.owedRestarts.hold(action, execution)', 'true'),
+  ),
+  mutant(
+    'a refresh ends the record of a restart',
+    'the restart of a client survives its refresh',
+    /the sequence is/,
+    edit('lib/scheduler/graph/owed-restarts.js', '|| isOnlyProbed(resource, node)', ''),
+  ),
+  mutant(
+    'an order overtakes the record of a restart',
+    'the restart of a client survives the loss of the DC that orders the recovery',
+    /the sequence is/,
+    edit(
+      'daemon/controller/dc/dc.js',
+      '!this.owedRestarts.hold(action, execution)',
+      '[this.owedRestarts.hold(action, execution)]',
+    ),
+    edit('daemon/controller/dc/restart-records.js', 'held?.execution.isRunning(held.action.id)', 'false'),
+  ),
+  mutant(
+    'a shutdown escalates during an action',
+    'a shutdown outlasts shutdown-escalation for the stop of a dependant elsewhere',
+    /is fenced|switched off|has not escalated/,
+    edit('daemon/controller/protocol/inbox.js', 'host.postponeEscalation();', ';'),
   ),
 ];

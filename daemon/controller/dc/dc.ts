@@ -18,7 +18,7 @@ import { TransitionLog } from '../transition/log.js';
 import { DeliveredNotifications } from '../transition/notifications.js';
 import { withoutDownNodes } from '../transition/notify-lists.js';
 import { observe } from '../transition/observation.js';
-import { describeOverdue } from '../transition/result.js';
+import { type ActionOf, describeOverdue } from '../transition/result.js';
 import { Transitions } from '../transition/transitions.js';
 import { AbandonedRestarts } from './abandoned-restarts.js';
 import { Activity } from './activity.js';
@@ -40,6 +40,8 @@ import { Rechecks } from './rechecks.js';
 import { fencingCause, unfenced } from './records.js';
 import { Refusals } from './refusals.js';
 import { ReprobeRecords } from './reprobe-records.js';
+import { RestartRecords } from './restart-records.js';
+import { progressingShutdowns } from './shutdowns.js';
 
 /**
  * The DC role, for one term. Events only record what has changed. `reconcile` runs after each event and derives the
@@ -55,6 +57,7 @@ export class Dc {
   private readonly calculation: Calculation;
   private readonly dispatcher: Dispatcher;
   private readonly destinations: DestinationRecords;
+  private readonly owedRestarts: RestartRecords;
   private readonly reprobes: ReprobeRecords;
   private readonly previousReprobes = new PreviousReprobes();
   private readonly fencing: FencingRequests;
@@ -92,6 +95,7 @@ export class Dc {
     this.calculation = new Calculation(host, term, () => [...this.integration.startStates, ...this.listInFlight()]);
     this.dispatcher = new Dispatcher(host, this.outbox);
     this.destinations = new DestinationRecords(this.outbox);
+    this.owedRestarts = new RestartRecords(this.outbox);
     this.reprobes = new ReprobeRecords(this.outbox, this.transitions);
     this.observer = new CibObserver(this, host, this.reprobes);
     this.refusals = new Refusals(host);
@@ -243,9 +247,10 @@ export class Dc {
     switch (reply.kind) {
       case 'dc-written':
         this.integration.written(reply.id, reply.error);
+        this.release(this.owedRestarts.written(reply.id), reply.error === undefined);
         return;
       case 'pinged':
-        this.heartbeat.answered();
+        this.heartbeat.answered(progressingShutdowns(this.transitions, this.host.now));
         return;
       case 'queried':
         this.calculation.queried(reply.id);
@@ -465,7 +470,15 @@ export class Dc {
     else if (this.notifications.has(action)) {
       this.host.log('info', `Not repeating ${action.key} on ${node?.name}: an aborted transition has delivered it`);
       execution.confirm(action.id, true);
-    } else this.dispatch(action, execution);
+    } else if (!this.owedRestarts.hold(action, execution)) this.dispatch(action, execution);
+  }
+
+  /** Sends an action that has waited for a write, if its transition still begins actions. */
+  private release(held: ActionOf | undefined, isWritten: boolean): void {
+    if (!held) return;
+    const { action, execution } = held;
+    if (isWritten && execution.abortReason === undefined) this.dispatch(action, execution);
+    else if (execution.confirm(action.id, false)) this.abort('Action withdrawn');
   }
 
   private dispatch(action: GraphAction, execution: TransitionExecution): void {

@@ -7,7 +7,7 @@ import type { GraphAction } from '../transition/graph.js';
 import type { DcHost } from './host.js';
 import { recordMigration } from './migration-records.js';
 import type { Outbox } from './outbox.js';
-import { recordRestarts } from './restart-records.js';
+import { endRestart } from './restart-records.js';
 
 /** `sent` means that the action's result arrives later. */
 export type Dispatched = 'sent' | 'succeeded' | 'failed';
@@ -40,7 +40,7 @@ export class Dispatcher {
       log('warning', `Action ${action.id} (${action.key}) failed: ${router ?? node.name} has not joined the cluster`);
       return 'failed';
     }
-    this.outbox.write([...recordMigration(action), ...recordRestarts(action)]);
+    this.outbox.write([...recordMigration(action), ...endRestart(action)]);
     if (task === 'migrate_to') this.dropEarlierMigration(action);
     if (task === 'do_shutdown') this.outbox.order({ kind: 'stop', node: target.id });
     else this.requestExecution(target, task === 'lrm_delete' ? { ...action, task: 'delete' } : action, key);

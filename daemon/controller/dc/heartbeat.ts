@@ -31,8 +31,9 @@ export class Heartbeat {
     this.host.emit({ kind: 'ping', term: this.term, id: 0 });
   }
 
-  answered(): void {
+  /** @param shutdowns the names of the nodes whose shutdown is making progress */
+  answered(shutdowns: readonly string[]): void {
     this.deadline = this.host.now + INTERVAL_MS;
-    this.outbox.order({ kind: 'welcome', nodes: [] });
+    this.outbox.order({ kind: 'welcome', nodes: [], ...(shutdowns.length > 0 && { shutdowns }) });
   }
 }

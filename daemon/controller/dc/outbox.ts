@@ -26,8 +26,11 @@ export class Outbox {
     this.submit(claim(this.host.self.id, this.term), 'claim');
   }
 
-  write(requests: readonly Request[], purpose: Exclude<WritePurpose, 'claim'> = 'status'): void {
-    if (requests.length > 0) this.submit(withinTerm(this.host.self.id, this.term, requests), purpose);
+  /** @returns the id of the write, if there are any requests */
+  write(requests: readonly Request[], purpose: Exclude<WritePurpose, 'claim'> = 'status'): number | undefined {
+    if (requests.length === 0) return undefined;
+    this.submit(withinTerm(this.host.self.id, this.term, requests), purpose);
+    return this.lastWrite;
   }
 
   private submit(request: Request, purpose: WritePurpose): void {

@@ -7,6 +7,8 @@ import type { NodeOperations } from '../operations/operations.js';
  * The shutdown request is repeated, because it is a transient attribute and is lost if all attribute managers restart.
  */
 const REQUEST_INTERVAL_MS = 10_000;
+/** Outlasts the interval of the DC's heartbeat, which repeats a postponement. */
+const MIN_POSTPONEMENT_MS = 30_000;
 
 interface DepartureHost extends Pick<DcHost, 'self' | 'options' | 'emit' | 'log' | 'time' | 'now'> {
   readonly operations: NodeOperations;
@@ -38,6 +40,13 @@ export class Departure {
     operations.isStopping = true;
     log('notice', `Shutting down cluster resource manager | limit=${options.shutdownEscalation}ms`);
     this.escalateAt = now + options.shutdownEscalation;
+  }
+
+  /** The DC reports that this shutdown waits for a running action, which has a timeout of its own. */
+  postpone(): void {
+    const { options, now } = this.host;
+    if (this.escalateAt !== undefined)
+      this.escalateAt = now + Math.max(options.shutdownEscalation, MIN_POSTPONEMENT_MS);
   }
 
   /** Set the attribute, if this node is leaving. Its value never changes, so a repetition starts no transition. */

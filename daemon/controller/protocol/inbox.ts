@@ -13,6 +13,7 @@ interface InboxHost extends LeadershipHost, ResultHost {
   readonly announcements: MigrationAnnouncements;
   /** The DC has acknowledged this node's join. */
   finishJoin(): void;
+  postponeEscalation(): void;
 }
 
 /** Handles the group's messages, including this controller's own. Orders of a former term never get here. */
@@ -128,6 +129,7 @@ export class Inbox {
         if (order.isIdle !== undefined) this.noteActivity(order.isIdle, term);
         else if (!host.dc) this.followDc(order.nodes);
         if (order.nodes.includes(self.id)) host.finishJoin();
+        if (order.shutdowns?.some((name) => host.nodes.byName(name) === self)) host.postponeEscalation();
         return;
       case 'ask':
         if (order.to === self.id) host.execute(order.action, order.key);

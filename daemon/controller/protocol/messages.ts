@@ -59,9 +59,10 @@ const DC_ORDERS = {
   },
   /**
    * Join acknowledgement: the CIB lists these nodes as members. With an empty list it is the DC's heartbeat. With
-   * `isIdle` it announces that the DC became idle or busy.
+   * `isIdle` it announces that the DC became idle or busy. The nodes named in `shutdowns` postpone
+   * `shutdown-escalation`.
    */
-  welcome: { nodes: listOf(number()), isIdle: maybe(flag()) },
+  welcome: { nodes: listOf(number()), isIdle: maybe(flag()), shutdowns: maybe(listOf(text())) },
   /** Execute an action; the key pairs the result with it. */
   ask: { to: number(), action: GRAPH_ACTION, key: text() },
   /** A remote node enters or leaves maintenance mode. */

@@ -29,6 +29,8 @@ export interface TransitionGraph {
   readonly busyNodes: readonly string[];
   /** The running actions of former DCs. The end of one aborts the transition. */
   readonly inherited: readonly InheritedAction[];
+  /** The names of the nodes whose shutdown is planned, even if it waits for an operation in flight. */
+  readonly shutdowns?: readonly string[] | undefined;
   /** The tokens of the holds of restarts. */
   readonly restarts: readonly string[];
   readonly doubleRuns: readonly DoubleRun[];
@@ -130,6 +132,7 @@ export function readGraph(root: Element): TransitionGraph {
     recheckBy: int(root.get('recheck-by'), 0),
     busyNodes: root.get('busy-nodes')?.split(' ') ?? [],
     inherited: root.elements('inherited').map(readInherited),
+    shutdowns: root.get('shutdowns')?.split(' '),
     restarts: root.get('restarts')?.split(' ') ?? [],
     doubleRuns: root.elements(DOUBLE_RUN).map(readDoubleRun),
     destinations: destinationsIn(root),

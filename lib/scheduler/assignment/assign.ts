@@ -9,6 +9,7 @@ import { INFINITY_SCORE, scoreText } from '../../../cib/number/score.js';
 import { consume, release } from './capacity.js';
 import { destinationOf } from './kept.js';
 import { bestCandidate, isAvailable, isUp } from './nodes.js';
+import { preferReadyBases } from './ready-bases.js';
 import { recordUse } from './score-output.js';
 import { forbidFullNodes } from './utilization.js';
 
@@ -95,8 +96,18 @@ export function assignBest(primitive: Primitive, preferred: Node | undefined, st
   // Without stickiness, the load decides a tie, as it would after the arrival.
   if (destination && chosen?.node !== active)
     chosen = choose(destination, primitive.stickiness > 0 ? (preferred ?? destination) : wanted);
+  if (chosen && halfwayTo(primitive)) keptOnTarget.add(primitive);
+  else if (chosen && chosen.node !== destination) chosen = preferReadyBases(primitive, chosen);
   assign(primitive, chosen, false, stopIfFail);
 }
+
+/** Those that `halfwayTo` has placed. An abandoned migration no longer has a `migrationTarget`. */
+const keptOnTarget = new WeakSet<Resource>();
+
+/** Whether a resource stays on the target of its migration for now, although another node has a higher score. */
+export const movesOn = (resource: Resource): boolean =>
+  (resource.migrationTarget !== undefined || keptOnTarget.has(resource)) &&
+  resource.candidates.scores.some((score) => score > resource.assignedScore);
 
 /** A migration that is half done ends on its target if that is allowed, and the resource moves on from there. */
 function halfwayTo({ cluster, candidates, migrationTarget }: Primitive): Candidate | undefined {

@@ -2,10 +2,12 @@ import { whereActive } from '../../../cib/cluster/kinds/status.js';
 import { candidate } from '../../../cib/cluster/model/candidates.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
+import { isCollective, primitivesIn } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { addScores, INFINITY_SCORE } from '../../../cib/number/score.js';
 import { sortAsList } from '../../../cib/order/sort.js';
 import { kindOf } from '../kinds/kind.js';
+import { destinationOf, isUnderway, underwayTo } from './kept.js';
 import { sortCandidates } from './nodes.js';
 
 /** Scores by node index; -INFINITY where the resource is not allowed. */
@@ -36,12 +38,17 @@ function scoresOf(resource: Resource, known: Map<Resource, Scores>): Scores {
   for (let i = 0; i < (table?.nodes.length ?? 0); i++) {
     scores[table?.nodes[i]?.index ?? 0] = table?.scores[i] ?? -INFINITY_SCORE;
   }
+  // A group has the scores of its last member, with those of the members before it.
+  for (const part of isCollective(resource) ? [] : primitivesIn([resource])) {
+    const index = isUnderway(part) ? destinationOf(part)?.index : undefined;
+    if (index !== undefined) scores[index] = addScores(scores[index] as number, Math.max(0, part.stickiness));
+  }
   known.set(resource, scores);
   return scores;
 }
 
 function current(resource: Resource, scores: Scores): number {
-  const { node } = whereActive(resource);
+  const node = underwayTo(resource) ?? whereActive(resource).node;
   return node ? (scores[node.index] ?? -INFINITY_SCORE) : -INFINITY_SCORE;
 }
 

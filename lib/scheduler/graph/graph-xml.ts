@@ -23,7 +23,11 @@ import { interlockLimits } from './limits.js';
 const HEADER = ['cluster-delay', 'fencing-timeout'] as const;
 
 /** The transition graph as XML, for the controller and for `crm_simulate -G`. */
-export function graphXml(cluster: Cluster, { synapses, destinations, reprobes }: Graph, transitionId = 1): Element {
+export function graphXml(
+  cluster: Cluster,
+  { synapses, waiting, destinations, reprobes }: Graph,
+  transitionId = 1,
+): Element {
   const { options } = cluster;
   const root = new Element('transition_graph');
   const option = (name: string): string => options.text.get(name) ?? '';
@@ -38,6 +42,9 @@ export function graphXml(cluster: Cluster, { synapses, destinations, reprobes }:
   if (busyNodes.size > 0) root.set('busy-nodes', [...busyNodes].join(' '));
   const restarts = new Set(holdsIn(cluster.cib).flatMap((pair) => restartOf(pair) ?? []));
   if (restarts.size > 0) root.set('restarts', [...restarts].join(' '));
+  const planned = [...synapses.map(({ action }) => action), ...(waiting?.keys() ?? [])];
+  const shutdowns = planned.flatMap(({ task, node }) => (task === 'do_shutdown' && node ? node.name : []));
+  if (cluster.safeguards && shutdowns.length > 0) root.set('shutdowns', shutdowns.join(' '));
   const limitOf = interlockLimits(cluster);
   const limits = synapses.map(({ action }) => limitOf(action));
   for (const [at, synapse] of synapses.entries()) root.append(synapseXml(cluster, synapse, limits[at]));

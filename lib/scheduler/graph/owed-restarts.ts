@@ -2,11 +2,11 @@
  * The start of a prerequisite restarts its active dependants, which only the graph records. If such a stop waits, the
  * start goes ahead, and has the DC record the restart in the status section.
  */
-import { isLastEntry } from '../../../cib/cluster/history/operation.js';
+import { isLastEntry, isProbeEntry } from '../../../cib/cluster/history/operation.js';
 import { type Action, ActionFlag, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { isPrimitive, withAncestors } from '../../../cib/cluster/model/relations.js';
+import { isPrimitive, printableId, withAncestors } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { historyIdOn, operationsOn } from '../../../cib/cluster/placement/instances.js';
 import { ENDS_RESTART, RECORD_RESTARTS, RESTART, type RestartRecord } from '../../../cib/document/restarts.js';
@@ -22,6 +22,10 @@ function recordOf(resource: Resource, node: Node): RestartRecord | undefined {
   return operation === undefined ? undefined : { id: `${historyIdOn(resource, node)}-on-${node.name}`, operation };
 }
 
+/** As after a refresh, which erases the operation that a record names. */
+const isOnlyProbed = (resource: Resource, node: Node): boolean =>
+  operationsOn(resource, node).filter(isLastEntry).every(isProbeEntry);
+
 /** Requires the recorded restarts, as a changed parameter would. */
 export function requireOwedRestarts({ cib, nodes }: Cluster): void {
   const records = cib.child('status')?.elements(RESTART) ?? [];
@@ -29,11 +33,28 @@ export function requireOwedRestarts({ cib, nodes }: Cluster): void {
   for (const node of nodes)
     for (const resource of node.running) {
       const own = resource.removed ? undefined : recordOf(resource, node);
-      if (!own || !records.some((record) => record.id === own.id && record.get('operation') === own.operation))
-        continue;
+      const record = own && records.find(({ id }) => id === own.id);
+      if (!record || !(record.get('operation') === own.operation || isOnlyProbed(resource, node))) continue;
       resourceAction(resource, 'start', undefined, false).reason ??= 'restarted prerequisite';
       stopAction(resource, node, true).setMeta(ENDS_RESTART, own.id);
     }
+}
+
+/** A fencing or reboot leaves a record behind. The resource's next start there ends it, or a refresh would revive it. */
+export function endOwedRestarts({ cib, actions }: Cluster): void {
+  const ids = new Set(
+    cib
+      .child('status')
+      ?.elements(RESTART)
+      .map(({ id }) => id),
+  );
+  if (ids.size === 0) return;
+  for (const action of actions) {
+    const { task, resource, node } = action;
+    if ((task !== 'start' && task !== 'migrate_from') || !node || !isPrimitive(resource)) continue;
+    const id = `${printableId(resource)}-on-${node.name}`;
+    if (ids.has(id)) action.setMeta(ENDS_RESTART, id);
+  }
 }
 
 /** Runs when the waiting actions have left the graph. */

@@ -260,10 +260,10 @@ t.test('an action without a result is recorded as timed out, later if it was que
   }
 });
 
-t.test('a node exits after shutdown-escalation, although a stop hangs', async (t) => {
+t.test('a node exits after shutdown-escalation if a stop is blocked', async (t) => {
   const scene = await Scene.of({
-    options: { 'shutdown-escalation': '10s' },
-    fails: (_, { resource, action }) => resource === 'a' && action === 'stop' && 'hangs',
+    options: { 'shutdown-escalation': '10s', 'fencing-enabled': 'false' },
+    fails: (_, { resource, action }) => resource === 'a' && action === 'stop',
   });
   await scene.driverOf(1)?.request({ kind: 'shutdown' });
   t.notMatch(await scene.pass(9), 'exits');

@@ -58,6 +58,23 @@ t.test('a stopped resource has its stickiness at its destination', async (t) => 
   t.same(changes({ resources }, ['a n3'], SECONDS), ['Start a n1'], 'the deadline');
 });
 
+t.test('with a placement strategy, the others are placed as if it had arrived', async (t) => {
+  for (const stickiness of [0, 1]) {
+    const one = (id: string): string => sticky(id, { 'resource-stickiness': id === 'z' ? 0 : stickiness });
+    for (const u of [one('u'), `<group id="g">${one('u')}</group>`]) {
+      const situation = {
+        nodes: ['n1', 'n2'],
+        options: { 'placement-strategy': 'utilization' },
+        resources: one('a') + u + one('z'),
+        constraints: prefers('a', 'n2', 100),
+      };
+      const arrived = changes({ ...situation, active: { a: 'n2', u: 'n1', z: 'n2' } });
+      const underway = changes({ ...situation, active: { a: 'n2', z: 'n2' } }, ['u n1']);
+      t.same(underway, [...arrived, 'Start u n1'].sort(), `${u} with a stickiness of ${stickiness}`);
+    }
+  }
+});
+
 t.test('an infinite stickiness acts as it does after the arrival', async (t) => {
   const resources = sticky('a', { 'resource-stickiness': 'INFINITY' }) + sticky('b');
   const withB = '<rsc_colocation id="w" rsc="a" with-rsc="b" score="INFINITY"/>';

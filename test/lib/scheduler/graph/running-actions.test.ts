@@ -318,6 +318,21 @@ t.test('a database does not wait for its client, which restarts afterwards', asy
   t.same(begins(small, { 'db n2': 'failed', 'app n3': 'starting' }), [], 'its stop waits');
 });
 
+t.test('a failover prefers a node whose base clone is ready', async (t) => {
+  const resources = `<clone id="bases">${meta('bases', { interleave: 'true' })}${dummy('base')}</clone>${dummy('ip')}${dummy('db')}`;
+  const based = colocation('db', 'bases') + order('bases', 'db') + prefer('db', 'n1', '-INFINITY');
+  const startsOf = (constraints: string, starting: string, ready: string): string[] =>
+    begins(
+      { resources, constraints },
+      { 'base n1': 'started', [`base ${starting}`]: 'starting', [`base ${ready}`]: 'started' },
+    ).filter((each) => each.startsWith('start db'));
+  for (const constraints of [based, based + colocation('db', 'ip'), based + colocation('ip', 'db')]) {
+    t.same(startsOf(constraints, 'n2', 'n3'), ['start db n3']);
+    t.same(startsOf(constraints, 'n3', 'n2'), ['start db n2']);
+  }
+  t.same(startsOf(based + prefer('db', 'n2'), 'n2', 'n3'), [], 'a higher score wins');
+});
+
 t.test('a machine is stopped if its migration waits, and its stop must not', async (t) => {
   const resources = dummy('slow') + dummy('ip') + dummy('vm', meta('vm', { 'allow-migrate': 'true' }));
   const states = { 'slow n3': 'starting', 'vm n2': 'started', 'ip n1': 'started' };

@@ -9,7 +9,7 @@ import { merge, metaAttributes, move, parameter, refresh, standby, targetRole } 
 import type { Settings } from '../options.js';
 import type { Run } from '../run.js';
 import { OUTAGE_DEADLINE_MS } from '../timings.js';
-import { apply, beginLongAction, LONG_TIMINGS, logOf, place, rolesOf, type Scenario } from './steps.js';
+import { after, apply, beginLongAction, LONG_TIMINGS, logOf, place, rolesOf, type Scenario } from './steps.js';
 
 const LONG = { timings: LONG_TIMINGS, hasExtra: true };
 const ONE_SLOT = { ...LONG, options: { ...PLAIN.options, 'batch-limit': 1 } };
@@ -55,6 +55,51 @@ const formerDcFills = (options: Settings, selection: Selection & { readonly reso
     const next = /execution of (?:stop|migrate_to) operation for x/;
     assert.doesNotMatch(await logOf(run, endsAt - site.timeline.now - 1000), next, 'the limit is exceeded');
     assert.match(await logOf(run, 20_000), next);
+  },
+});
+
+/** `p` loses its node during the long start of its client `q`. Whatever `disturb` does, `q` must restart. */
+const owesRestart = (disturb: (run: Run, dc: Member) => Promise<void>): Scenario => ({
+  features: { ...LONG, nodes: 5 },
+  async play(run) {
+    const { site, faults } = run;
+    const [dc, other, victim] = rolesOf(site);
+    const pair = ['p', 'q'].map((id) => service(site.configuration, id));
+    await apply(run, merge('resources', `<resources>${pair.join('')}</resources>`));
+    await apply(run, merge('constraints', '<rsc_order id="p-q" first="p" then="q"/>'));
+    const next = `<rsc_location id="p-next" rsc="p" node="${other.name}" score="4000"/>`;
+    for (const request of [move('p', victim), move('q', other), merge('constraints', next)]) await apply(run, request);
+    faults.rebootsFencedNodes = false;
+    const { endsAt } = await restartSlowly(run, { resource: 'q', task: 'start' });
+    faults.crash(victim.name);
+    await disturb(run, dc);
+    const log = await logOf(run, endsAt - site.timeline.now + 2 * OUTAGE_DEADLINE_MS);
+    const sequence = [...log.matchAll(/execution of (start|stop) operation for q /g)]
+      .map(([, task]) => task)
+      .join(', ');
+    assert(sequence === 'stop, start', `the sequence is: ${sequence}`);
+    refresh(site, 'q');
+    assert.doesNotMatch(await logOf(run, 10_000), /stop operation for q/, 'the restart is owed only once');
+  },
+});
+
+/** The node of `a` shuts down, and must wait for a long action. `x` runs elsewhere, and stops before `a`. */
+const outlastsEscalation = (resource: string, task = 'stop'): Scenario => ({
+  features: { ...LONG, options: { ...PLAIN.options, 'shutdown-escalation': '30s' } },
+  async play(run) {
+    const { site } = run;
+    const [, other, leaving] = rolesOf(site);
+    await place(run, 'a', leaving);
+    await place(run, 'x', other);
+    await apply(run, merge('constraints', '<rsc_order id="a-x" first="a" then="x"/>'));
+    const shutDown = () => site.machines.get(leaving.id)?.shutDown();
+    if (task === 'stop') await beginLongAction(run, { resource, task }, shutDown);
+    else await restartSlowly(run, { resource, task }).then(shutDown);
+    await run.pass(35_000);
+    assert(!site.longActions.areOver, 'the action outlasts shutdown-escalation');
+    await run.until('the node has shut down', () => !site.machines.has(leaving.id));
+    assert.doesNotMatch(site.log.join('\n'), /Could not shut down in time/, 'the shutdown has not escalated');
+    assert.deepEqual(site.power.switched, []);
   },
 });
 
@@ -350,4 +395,20 @@ export const CARRIED_ACTIONS: Readonly<Record<string, Scenario>> = {
       assert(sequence === 'stop q, start q', `the sequence is: ${sequence}`);
     },
   },
+  'the restart of a client survives its refresh': owesRestart(async (run) => {
+    await run.until('p has recovered', () => run.site.reality.places('p').length > 0, OUTAGE_DEADLINE_MS);
+    // Its start ends, and no calculation sees that before the history is erased.
+    after(run.site, /Result of start operation for q/, () => refresh(run.site, 'q'));
+  }),
+  'the restart of a client survives the loss of the DC that orders the recovery': owesRestart(async (run, dc) => {
+    const { site } = run;
+    const cib = site.machines.get(dc.id)?.processes.get('cib');
+    // The DC's CIB manager is slow just then, so an order that does not wait for its write overtakes it.
+    after(site, /Asking .* to execute p_start_0/, () => cib?.freeze());
+    await run.until('p starts', () => site.reality.places('p').length > 0, OUTAGE_DEADLINE_MS);
+    run.faults.crash(dc.name);
+  }),
+  'a shutdown outlasts shutdown-escalation for the stop of its own resource': outlastsEscalation('a'),
+  'a shutdown outlasts shutdown-escalation for the stop of a dependant elsewhere': outlastsEscalation('x'),
+  'a shutdown outlasts shutdown-escalation for a start that was running': outlastsEscalation('a', 'start'),
 };

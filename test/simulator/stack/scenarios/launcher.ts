@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { DAEMONS, type Daemon, type Machine } from '../machine.js';
 import type { Run } from '../run.js';
-import { logOf, place, rolesOf, type Scenario, slowDown, untilPerforming } from './steps.js';
+import { logOf, place, rolesOf, type Scenario } from './steps.js';
 
 /** @returns a node that runs `a` and is not the DC */
 async function serve(run: Run): Promise<[Member, Machine]> {
@@ -67,15 +67,14 @@ export const LAUNCHER: Readonly<Record<string, Scenario>> = {
     },
   },
   'a shutdown ends at shutdown-escalation': {
-    features: { options: { 'shutdown-escalation': '10s' } },
+    features: { options: { 'shutdown-escalation': '10s' }, operations: { stop: { 'on-fail': 'block' } } },
     async play(run) {
       const { site } = run;
       const [node, machine] = await serve(run);
       run.oracle.fencing.blame(node.name);
-      slowDown(site, 'a', 'stop');
+      site.fault = (_, { resource, action }) => resource === 'a' && action === 'stop';
       machine.shutDown();
-      await untilPerforming(run, node.name, 'a', 'stop');
-      const log = await logOf(run, 15_000);
+      const log = await logOf(run, 45_000);
       assert.match(log, /Could not shut down in time/);
       assert.doesNotMatch(log, /Respawning/, 'no controller tries again');
     },

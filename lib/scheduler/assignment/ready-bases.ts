@@ -1,0 +1,42 @@
+/** Among equal nodes, a resource that has to start prefers one on which the clones that it needs are running. */
+import type { Candidate, Node } from '../../../cib/cluster/model/node.js';
+import { isClone, outermost, primitivesIn, within } from '../../../cib/cluster/model/relations.js';
+import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
+import { INFINITY_SCORE } from '../../../cib/number/score.js';
+import { bestCandidate, isUp } from './nodes.js';
+
+/** The clones with which the resource, or one that must share its node, has a mandatory colocation. */
+function basesOf(primitive: Primitive): Resource[] {
+  const together = new Set([outermost(primitive)]);
+  const bases = new Set<Resource>();
+  for (const service of together)
+    for (const { thisWithColocations, withThisColocations } of within(service))
+      for (const { dependent, primary, score } of [...thisWithColocations, ...withThisColocations]) {
+        if (score < INFINITY_SCORE || isClone(outermost(dependent))) continue;
+        together.add(outermost(dependent));
+        (isClone(outermost(primary)) ? bases : together).add(outermost(primary));
+      }
+  return [...bases];
+}
+
+function isReadyOn(base: Resource, node: Node): boolean {
+  const parts = primitivesIn([base]).filter(({ assigned }) => assigned === node);
+  return parts.every(({ activeNodes, startPending, failed }) => activeNodes.includes(node) && !startPending && !failed);
+}
+
+/**
+ * Applies to a failover, and to a start that would wait for a running action.
+ * @returns a candidate with the same score, or else the chosen one
+ */
+export function preferReadyBases(primitive: Primitive, chosen: Candidate): Candidate {
+  const { cluster, candidates, activeNodes, failed } = primitive;
+  if (!cluster.safeguards || activeNodes.includes(chosen.node) || isClone(outermost(primitive))) return chosen;
+  const isFailover = failed || activeNodes.some(({ unclean }) => unclean);
+  if (!isFailover && !cluster.inFlight.some(({ task, node }) => task === 'start' && node === chosen.node))
+    return chosen;
+  const bases = basesOf(primitive);
+  const isReady = (node: Node): boolean => bases.every((base) => isReadyOn(base, node));
+  if (isReady(chosen.node)) return chosen;
+  const ready = bestCandidate(cluster, candidates, undefined, (node) => isUp(node) && isReady(node));
+  return ready?.score === chosen.score ? ready : chosen;
+}
