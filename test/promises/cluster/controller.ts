@@ -1,7 +1,9 @@
 /** A DC that executes the scheduler's transitions in steps. An action begins in one step, and ends in the next. */
+
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Synapse } from '../../../cib/cluster/model/graph.js';
 import type { Destination } from '../../../cib/document/destinations.js';
+import { readReprobe, reprobesIn, setReprobes, withoutReprobes } from '../../../cib/document/reprobes.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { actionAttributes } from '../../../lib/scheduler/graph/attributes.js';
 import { resourceXml } from '../../../lib/scheduler/graph/graph-xml.js';
@@ -17,6 +19,8 @@ interface Begun {
   /** A fencing has none. */
   readonly operation?: Operation;
 }
+
+const reprobeOf = ({ attributes }: Operation) => readReprobe(attributes.get('CRM_meta_reprobe'));
 
 export class Controller {
   /** The CIB has changed in a way that the transition did not expect. */
@@ -76,7 +80,7 @@ export class Controller {
       if (operation) this.conclude(operation, this.agents.perform(operation), status);
       if (operation || this.fence(action.node?.name ?? '', status)) this.done.add(action.id);
     }
-    if (this.isAborted) this.plan(cib, now);
+    if (this.isAborted) this.plan(cib, status, now);
     const isReady = ({ inputs }: Synapse): boolean => inputs.every(({ id }) => this.done.has(id));
     for (let ready = this.waiting.find(isReady); ready && !this.isAborted; ready = this.waiting.find(isReady)) {
       this.waiting.splice(this.waiting.indexOf(ready), 1);
@@ -87,7 +91,7 @@ export class Controller {
     this.destinations = undefined;
   }
 
-  private plan(cib: Element, now: number): void {
+  private plan(cib: Element, status: Status, now: number): void {
     const { graph, recheckBy } = schedule(cib, { now, noCounts: true });
     this.isAborted = false;
     if (++this.transition > MAX_TRANSITIONS) throw new Error('the cluster does not become idle');
@@ -95,6 +99,7 @@ export class Controller {
     this.waiting = [...(graph?.synapses ?? [])];
     this.done.clear();
     this.destinations = graph?.destinations;
+    if (graph?.reprobes) setReprobes(status.element, graph.reprobes);
   }
 
   /** @returns whether the action has ended successfully */
@@ -125,12 +130,28 @@ export class Controller {
     if (this.destinations && task !== 'monitor') status.setDestinations(this.destinations);
     this.begun.push({ action, operation });
     this.agents.begin(operation);
-    if (!task.startsWith('migrate')) status.record(operation, undefined);
+    if (!task.startsWith('migrate') && reprobeOf(operation)?.recorded === undefined)
+      status.record(operation, undefined);
+    return false;
+  }
+
+  /** A probe after maintenance leaves a history that is right, and erases any other. See docs/design/reprobes.md. */
+  private confirmsHistory(operation: Operation, exit: number, status: Status): boolean {
+    const { node, primitive } = operation;
+    const reprobe = reprobeOf(operation);
+    const record = reprobe && reprobesIn(status.element);
+    if (reprobe && record) setReprobes(status.element, withoutReprobes(record, [reprobe]));
+    if (reprobe?.recorded === undefined) return false;
+    if (exit === reprobe.recorded && !reprobe.mustReplace && status.history(node, primitive.id)) return true;
+    this.cancelMonitors(undefined, (other) => other.node === node && other.primitive.id === primitive.id);
+    status.history(node, primitive.id)?.remove();
+    this.isAborted = true;
     return false;
   }
 
   private conclude(operation: Operation, exit: number, status: Status): void {
     const { primitive, task, interval, expected } = operation;
+    if (this.confirmsHistory(operation, exit, status)) return;
     const isRepeated = this.monitors.has(operation);
     if (interval > 0) this.monitors.set(operation, exit);
     status.record(operation, exit);
