@@ -418,7 +418,14 @@ t.test('double runs without a split', async (t) => {
   const via = await running([POWER, ...remote, 'location via far 50: node1', ...replicated]);
   await check(t, via, 'fail node1; expect app not restarted; expect db promoted; expect no resource active twice');
   const guest = await running([POWER, service('vm', 'meta remote-node=guest')]);
-  await check(t, guest, 'maintenance on; fail guest; maintenance off; expect vm restarted; expect guest fenced');
+  // The probe finds the machine stopped, which is no failure. Only a guest with resources must count as fenced.
+  await check(t, guest, 'maintenance on; fail guest; maintenance off; expect vm restarted');
+  const inside = [service('vm', 'meta remote-node=guest'), service('app'), 'location in app inf: guest'];
+  await check(
+    t,
+    await running([POWER, ...inside]),
+    'maintenance on; fail guest; maintenance off; expect vm restarted; expect guest fenced; expect app started',
+  );
 });
 
 t.test('monitors that share an interval do not run', async (t) => {
