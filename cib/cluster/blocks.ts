@@ -107,6 +107,9 @@ function* uncertainResources({ failedOperations, resourcesById }: Cluster): Iter
     const isProbe = isProbeEntry(entry);
     const cause = isProbe ? 'its agent cannot probe it' : 'both its stop and its probe have failed';
     const scope = `--resource ${resource} --node ${node}`;
+    const repair = isProbe
+      ? 'The probe is repeated every 10 s, so repair its software. Or correct its parameters'
+      : 'Repair its software or parameters';
     const otherwise = isProbe
       ? `. Or stop it by hand and run: crm_resource --cleanup --override second-copy ${scope}`
       : '';
@@ -114,7 +117,7 @@ function* uncertainResources({ failedOperations, resourcesById }: Cluster): Iter
       kind: 'may-be-active',
       resource: withoutInstance(id),
       text: `${resource} is blocked, and may still run on ${node}: it was started there, and ${cause}`,
-      release: `Repair its software or parameters and run: crm_resource --cleanup ${scope}${otherwise}`,
+      release: `${repair} and run: crm_resource --cleanup ${scope}${otherwise}`,
     };
   }
 }

@@ -8,6 +8,7 @@ import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { Member, Membership } from '../../lib/clients/membership/membership.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import type { Clock } from '../../lib/os/time/clock.js';
+import { isRepetition } from './operations/blind-probes.js';
 import { readKey } from './transition/key.js';
 
 interface AlertHost {
@@ -60,7 +61,7 @@ export class AlertSender {
 
   operationEnded(result: ActionResult): void {
     const expected = readKey(result.request.userData)?.expected;
-    if (expected === undefined || result.status === 'cancelled') return;
+    if (expected === undefined || result.status === 'cancelled' || isRepetition(result.request)) return;
     this.raise({ kind: 'resource', node: result.request.node ?? this.host.membership.self.name, result, expected });
   }
 

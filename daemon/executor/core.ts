@@ -12,6 +12,7 @@ import { Heap } from '../../lib/os/heap.js';
 import { invariant } from '../../lib/os/invariant.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
 import { type Mark, Marked } from './marks.js';
+import { lacksProgram, MISSING_PROGRAM_GRACE_MS, MISSING_PROGRAM_RETRY_MS } from './missing-program.js';
 import { Rounds } from './rounds.js';
 import { isStarting, StartedResources } from './started.js';
 import { concerns, hasLastingEffect, reportsStopped, type Survivor, Survivors } from './survivors.js';
@@ -80,6 +81,8 @@ export type CoreEffect =
       readonly limit: number;
       readonly tookMs: number;
     }
+  /** The action has begun to report "not installed", and is repeated. */
+  | { readonly kind: 'missing'; readonly action: ResourceAction }
   /** Reports a result to one client, or to all. */
   | { readonly kind: 'report'; readonly client: number | undefined; readonly result: ActionResult };
 
@@ -102,6 +105,8 @@ interface Call {
   lastReported: string | undefined;
   /** Consecutive runs that ended with a timeout or a generic error. */
   failures: number;
+  /** While it reports "not installed": when that begins to count. */
+  missingUntil?: number | undefined;
 }
 
 interface Resource {
@@ -329,7 +334,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       );
       if (same) {
         // Treat the next result as the first. With the old timestamp, a failure could expire as soon as it is recorded.
-        const reset = { lastReported: undefined, ranAt: 0 };
+        const reset = { lastReported: undefined, ranAt: 0, missingUntil: undefined };
         Object.assign(same, { call: call.call, client: call.client, action, options: call.options, ...reset });
         if (scheduled.includes(same)) same.notBefore = now;
         return;
@@ -348,7 +353,10 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
    */
   private longestWait(resource: Resource, action: ResourceAction, now: number): number {
     const earlier = unfinished(resource).filter((call) => hasLastingEffect(call.action));
-    return earlier.reduce((sum, call) => sum + call.action.timeout, this.survivors.longestWait(action, now));
+    return earlier.reduce(
+      (sum, { action, missingUntil = now }) => sum + action.timeout + Math.max(0, missingUntil - now),
+      this.survivors.longestWait(action, now),
+    );
   }
 
   /** @returns whether any call was cancelled. A non-recurring action cannot be cancelled once it runs. */
@@ -382,6 +390,7 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       this.run(resource, call, now);
       return;
     }
+    if (this.repeatIfMissing(resource, call, event.outcome, now)) return;
     if (this.interrupted.get(resource.id) !== call.action && resource.queue.length === 0)
       this.interrupted.delete(resource.id);
     const { startedAt, endedAt } = event;
@@ -401,6 +410,31 @@ export class ExecutorCore implements Machine<CoreEvent, CoreEffect> {
       'a recurring action is scheduled once',
     );
     resource.scheduled.push(call);
+  }
+
+  /** @returns whether the call runs again, because its resource was started here and lacks its program for now */
+  private repeatIfMissing(resource: Resource, call: Call, outcome: RunResult, now: number): boolean {
+    const { action } = call;
+    if (!lacksProgram(action, outcome) || !this.started.marked.has(resource.id)) {
+      call.missingUntil = undefined;
+      return false;
+    }
+    // A cleanup cancels the call between two runs, too.
+    if (resource.forgotten) {
+      this.report(call, CANCELLED, now);
+      return true;
+    }
+    if (call.missingUntil === undefined) {
+      call.missingUntil = now + MISSING_PROGRAM_GRACE_MS;
+      this.effects.push({ kind: 'missing', action });
+      const waitMs = Math.ceil(call.missingUntil - call.startedAt);
+      if (call.lastReported === undefined) this.effects.push({ kind: 'queued', userData: action.userData, waitMs });
+    }
+    if (now >= call.missingUntil || !sameAgent(action.agent, resource.agent)) return false;
+    call.notBefore = Math.min(now + MISSING_PROGRAM_RETRY_MS, call.missingUntil);
+    if (action.interval > 0) resource.scheduled.push(call);
+    else resource.queue.unshift(call);
+    return true;
   }
 
   /**

@@ -14,6 +14,7 @@ import type { Clock } from '../../lib/os/time/clock.js';
 import { type CoreEffect, type CoreEvent, ExecutorCore } from './core.js';
 import type { ActionJournal } from './journal.js';
 import type { MarkFiles } from './mark-files.js';
+import { missingProgramText } from './missing-program.js';
 import { withSecrets } from './secrets.js';
 import type { Survivor } from './survivors.js';
 
@@ -283,6 +284,9 @@ export class ExecutorDriver implements DaemonService {
         return;
       case 'ignored':
         this.logIgnored(effect);
+        return;
+      case 'missing':
+        this.options.log('warning', missingProgramText(effect.action));
         return;
       case 'answer':
         this.requests.get(effect.request)?.(effect.found);

@@ -24,6 +24,7 @@ import { applyNodeHealth } from './assignment/health.js';
 import { NO_CORRECTIONS, readDestinations } from './assignment/kept.js';
 import { unpackConstraints } from './constraints/constraints.js';
 import { awaitDateSpecs } from './date-specs.js';
+import { dependantsToKeep } from './graph/blind-bases.js';
 import { listChanges } from './graph/changes.js';
 import { passOverFencedRemotes } from './graph/deferred-moves.js';
 import { decideDestinations } from './graph/destinations.js';
@@ -50,11 +51,19 @@ export function schedule(cib: Element, run: RunOptions): Cluster {
 /**
  * Like `schedule`, for a freshly unpacked cluster.
  * @param stopping the ids of the resources that must stop instead of migrating
+ * @param frozen the ids of the resources that must stay as they are
  * @returns that cluster, or a new one if the calculation had to be repeated
  */
-export function decide(cluster: Cluster, stopping: readonly string[] = [], corrections = NO_CORRECTIONS): Cluster {
+export function decide(
+  cluster: Cluster,
+  stopping: readonly string[] = [],
+  corrections = NO_CORRECTIONS,
+  frozen: readonly string[] = [],
+): Cluster {
   const { run } = cluster;
   for (const id of stopping) (cluster.resourcesById.get(id) as Resource).migratable = false;
+  const unmanaged = frozen.map((id) => cluster.resourcesById.get(id) as Resource);
+  for (const resource of unmanaged) resource.managed = false;
   attachKinds(cluster);
   createRequiredActions(cluster);
   applyNodeHealth(cluster);
@@ -78,11 +87,15 @@ export function decide(cluster: Cluster, stopping: readonly string[] = [], corre
   applyOrderings(cluster);
   awaitOrphans(cluster);
   cluster.changes = listChanges(cluster);
-  const { graph, stranded } = withoutWaiting(cluster, makeGraph(cluster));
+  const whole = makeGraph(cluster);
+  const kept = dependantsToKeep(cluster, whole);
+  if (kept.length > 0) return decide(unpack(cluster.cib, run), stopping, corrections, [...frozen, ...kept]);
+  const { graph, stranded } = withoutWaiting(cluster, whole);
   if (stranded.length > 0)
-    return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)], corrections);
+    return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)], corrections, frozen);
   const { destinations, corrected } = decideDestinations(cluster, graph, corrections);
-  if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected);
+  if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected, frozen);
+  for (const resource of unmanaged) resource.managed = true;
   cluster.graph = { ...graph, destinations, reprobes: decideReprobes(cluster) };
   awaitDateSpecs(cluster);
   // Expected results start no transition, so request one.

@@ -105,7 +105,7 @@ function mustStop(action: Action): boolean {
 const isUnseen = (resource: Resource): boolean =>
   resource.activeNodes.length > 0 && resource.activeNodes.every((node) => lacksSecretOn(resource, node));
 
-const hasOwnCause = (action: Action): boolean =>
+export const hasOwnCause = (action: Action): boolean =>
   mustStop(action) || Boolean(action.node?.shutdown || action.node?.standby || action.resource?.banned);
 
 /** Adds the resources that colocations of at least this score link to these, directly or not. */

@@ -89,6 +89,28 @@ t.test('monitors that are due at almost the same time run together, and none run
   }
 });
 
+t.test('a missing program of a started resource counts only after 30 s', async (t) => {
+  for (const [name, wanted, isStarted, seconds] of [
+    ['a monitor', action('monitor', { interval: 10_000 }), true, 30],
+    ['a stop', action('stop'), true, 30],
+    ['a probe', action('monitor'), true, 0],
+    ['a stop without a start', action('stop'), false, 0],
+  ] as const) {
+    const story = new Story();
+    if (isStarted) story.execute(action('start'));
+    story.timeline.run(100);
+    story.exit = () => 5;
+    story.execute(wanted);
+    story.timeline.run(40_000);
+    const results = story.diary.filter((line) => line.endsWith(': done 5'));
+    t.same(
+      results.map((line) => Math.floor(Number.parseInt(line, 10) / 1000)),
+      [seconds],
+      name,
+    );
+  }
+});
+
 t.test('a monitor recurs until the resource stops, and reports only changes', async (t) => {
   const story = new Story();
   story.execute(action('start'));
@@ -127,7 +149,7 @@ t.test('max-fail-ignore', async (t) => {
   };
   t.same(reported([0, 1, 1, 0, 1, 1]), [0], 'a success resets the count');
   t.same(reported([0, 1, 1, 1]), [0, 1], 'the third failure in a row counts');
-  for (const exit of [2, 3, 4, 5, 6, 7, 8, 9]) t.same(reported([0, exit]), [0, exit], `exit status ${exit} counts`);
+  for (const exit of [2, 3, 4, 6, 7, 8, 9]) t.same(reported([0, exit]), [0, exit], `exit status ${exit} counts`);
   t.same(reported([1], { CRM_meta_role: 'Promoted' }), [8], 'the first run reports the expected role');
   t.same(reported([1, 1, 1]), [0, 1], 'the first run is one of the ignored failures');
   t.same(reported([1], {}, { interval: 0 }), [1], 'a probe counts');

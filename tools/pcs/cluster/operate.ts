@@ -149,15 +149,14 @@ export async function stop(words: readonly string[], context: PcsContext): Promi
   if (!context.has('dry-run')) await requireLiveCib(context, 'stop the live cluster');
   if (!context.has('force')) await checkQuorum(context, targets);
   const only = COMPONENTS.filter((name) => context.has(name));
-  const { dryRunOnNodes, warnOfOutages } = await import('../cli/node-plan.js');
+  const { dryRunOnNodes, reviewStop } = await import('../cli/node-plan.js');
   const command = {
     kind: 'stop',
     nodes: targets.isDirect ? [findOwnName(context) ?? hostname()] : targets.nodes,
   } as const;
   // The plan is that of a node which also loses its vote.
   const hasPlan = only.length !== 1;
-  if (hasPlan && !context.has('force') && !context.has('all') && !context.has('dry-run'))
-    await warnOfOutages(context, command);
+  if (hasPlan && !context.has('force')) await reviewStop(context, command);
   const unreachable: Unreachable = new Map();
   await changeHosts(context, 'stop', targets, (engine) =>
     (only.length > 0 ? only : COMPONENTS).flatMap((component) => [

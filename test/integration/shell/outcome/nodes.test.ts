@@ -45,6 +45,14 @@ t.test('the prompt asks before an outage', { skip: !haveTerminals() && NO_TERMIN
   t.match(await terminal.dialogue(['n\r', /stopped[\s\S]*# $/]), /No node was stopped/);
 });
 
+t.test('a stop that a blocked resource would hold up is refused', async (t) => {
+  const frozen = 'crm --force configure rsc_ticket needs site: ledger loss-policy=freeze; crm_resource --wait';
+  t.match(await sh(frozen), { status: 0 });
+  for (const command of ['crm', 'pcs'])
+    t.match(await sh(`${command} cluster stop node3`), { status: 1, output: /Cannot stop node3, .* blocked ledger/ });
+  t.match(await sh('crm -w configure delete needs'), { status: 0 });
+});
+
 t.test('a script is warned of an outage, and refused if quorum would be lost', async (t) => {
   t.match(await sh('crm cluster stop node3'), { status: 0, output: /WARNING: Lasting outage: ledger/ });
   t.match(await sh('crm cluster stop node2'), { status: 1, output: /leave node1 without quorum.*--force/ });

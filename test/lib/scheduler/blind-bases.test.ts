@@ -1,0 +1,59 @@
+import t from 'tap';
+import { blockedShutdown } from '../../../lib/hosts/blocked-shutdown.js';
+import { stallOf } from '../../../lib/scheduler/graph/stall.js';
+import { schedule } from '../../../lib/scheduler/schedule.js';
+import { meta, primitive } from '../../harness/cib.js';
+import { type Incident, incidentCib } from './history.js';
+
+const group = (ip = '', db = ''): string =>
+  `<group id="g">${primitive('db', db)}${primitive('ip', ip)}${primitive('app')}</group>${primitive('far')}`;
+const ORDER = '<rsc_order id="o" first="g" then="far"/>';
+const ACTIVE = { db: 'n1', ip: 'n1', app: 'n1', far: 'n2' };
+const ALL = ['stop app', 'stop far', 'stop ip'];
+
+/** The probe of `db` on n1 has reported "not installed". */
+function blind(incident: Partial<Incident>): ReturnType<typeof schedule> {
+  const operations = [['db', 'monitor', 'n1', 5]] as const;
+  const cib = incidentCib({ resources: group(), constraints: ORDER, active: ACTIVE, operations, ...incident });
+  for (const entry of cib.walk())
+    if (entry.id === 'db_last_failure_0')
+      entry.set('may-be-active', '2:2:7:x').set('transition-key', '2:2:7:x').set('may-be-promoted', 'true');
+  return schedule(cib, { now: 1e12, safeguards: true });
+}
+
+const PRIMARY = {
+  resources: `<clone id="p">${meta('p', { promotable: 'true' })}${primitive('db')}</clone>${primitive('ip')}`,
+  constraints: `<rsc_order id="o" first="p" first-action="promote" then="ip" then-action="start"/>
+    <rsc_colocation id="c" rsc="ip" with-rsc="p" with-rsc-role="Promoted" score="INFINITY"/>`,
+  active: { db: 'n1', ip: 'n1' },
+};
+
+for (const [name, incident, expected] of [
+  ['its dependants stay', {}, []],
+  ['the address of a primary stays', PRIMARY, ['start db:1', 'start db:2']],
+  ['no dependant starts', { active: { db: 'n1', ip: 'n1' } }, []],
+  ['an operator stops a dependant', { resources: group(meta('ip', { 'target-role': 'Stopped' })) }, ALL],
+  ['an operator stops the resource', { resources: group('', meta('db', { 'target-role': 'Stopped' })) }, ALL],
+  ['its node is in standby', { attributes: { n1: { standby: 'on' } } }, ALL],
+  ['quorum is lost', { quorum: false }, ALL],
+  [
+    'a ticket of one dependant is lost',
+    { constraints: `${ORDER}<rsc_ticket id="t" rsc="far" ticket="site" loss-policy="stop"/>` },
+    ['stop far'],
+  ],
+] as const)
+  t.test(name, async (t) => {
+    const cluster = blind(incident);
+    const actions = cluster.graph?.synapses.flatMap(({ action: { task, resource, pseudo } }) =>
+      pseudo || task === 'monitor' ? [] : `${task} ${resource?.id}`,
+    );
+    t.same(actions?.sort(), expected);
+    t.equal(stallOf(cluster), undefined);
+    t.ok(cluster.resourcesById.get('ip')?.managed, 'a dependant is not reported as unmanaged');
+  });
+
+t.test('only the shutdown of its node cannot finish', async (t) => {
+  t.match(blockedShutdown(blind({}), ['n1', 'n2'])?.problem, /^Cannot stop n1, .* the blocked db there/);
+  t.equal(blockedShutdown(blind({}), ['n2']), undefined);
+  t.equal(blockedShutdown(blind({ options: { 'maintenance-mode': 'true' } }), ['n1']), undefined);
+});
