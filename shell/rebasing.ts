@@ -85,12 +85,10 @@ export function adopt(session: Session, workspace: Workspace, { base, cib, renam
  */
 export async function pendingCommit(session: Session, level: Message['level'] = 'warning'): Promise<Workspace> {
   const workspace = await session.workspace({ showsConflicts: false });
-  if (!session.conflict) return session.completed(workspace);
+  if (!session.conflict) return workspace;
   const { current, lines } = session.conflict;
   for (const line of [HEADLINE, ...lines]) session.say(level, line);
   session.say(level, '`commit` would stop at this; what follows is for `commit mine`');
   const merged = await new Reconciler(await session.cib(), workspace, { prefer: 'mine' }).merge(current);
-  return session.completed(
-    Workspace.resumed(current, editable(current, merged.cib), [...workspace.changed], merged.renames),
-  );
+  return Workspace.resumed(current, editable(current, merged.cib), [...workspace.changed], merged.renames);
 }

@@ -211,6 +211,8 @@ async function executeWords(session: Session, line: Line): Promise<LineResult> {
     if (!(await acceptStaged(session, staged, command?.isStatement === true))) result = { failed: true };
     else noteStaged(session);
   }
+  if (session.remarkIfStaged && !result?.failed) session.say('info', session.remarkIfStaged);
+  session.remarkIfStaged = undefined;
   if (session.openWorkspace && wasToCommit(session, line) && result?.failed) session.commitWithheld = 'failed';
   if (!result) return DONE;
   const { status, changedLevel, quits, acceptsInterruption } = result;

@@ -130,8 +130,8 @@ export class Session implements SetupContext {
   private client: Promise<CibClient> | undefined;
   /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
   readonly onCommit = new Map<string, () => void>();
-  /** The ids of the staged `primitive` statements, whose operations the commit completes. */
-  typedPrimitives = new Set<string>();
+  /** A remark on the statement at the prompt, which a mistake may yet keep from being staged. */
+  remarkIfStaged: string | undefined;
   /** The edits that were committed to the shadow copy since it was selected, oldest first. */
   committedToCopy: readonly Workspace[] = [];
   private space: Workspace | undefined;
@@ -353,18 +353,6 @@ export class Session implements SetupContext {
     return rebased;
   }
 
-  /** Completes the operations of the typed primitives, as a commit does. */
-  async completeStaged(): Promise<void> {
-    if (this.space && this.typedPrimitives.size > 0)
-      await (await import('./agents/safe-operations.js')).addSafeOperations(this, this.space);
-  }
-
-  /** The same on a copy, for a preview. */
-  async completed(staged: Workspace): Promise<Workspace> {
-    if (this.typedPrimitives.size === 0) return staged;
-    return (await import('./agents/safe-operations.js')).withSafeOperations(this, staged);
-  }
-
   /** The conflict that keeps the staged edits from being rebased, if there is one. */
   get conflict(): StagedConflict | undefined {
     return this.lastConflict?.workspace === this.space ? this.lastConflict : undefined;
@@ -416,7 +404,6 @@ export class Session implements SetupContext {
 
   dropWorkspace(): void {
     this.onCommit.clear();
-    this.typedPrimitives = new Set();
     this.space = undefined;
     this.commitWithheld = undefined;
   }
@@ -429,7 +416,7 @@ export class Session implements SetupContext {
     const before = this.env['CIB_shadow'];
     await this.pendingRebase;
     const edits = this.space?.isChanged ? this.space : undefined;
-    const { commitWithheld, typedPrimitives } = this;
+    const { commitWithheld } = this;
     await this.switchTo(name);
     if (!edits) return;
     try {
@@ -441,7 +428,6 @@ export class Session implements SetupContext {
       throw error;
     } finally {
       this.commitWithheld = commitWithheld;
-      this.typedPrimitives = typedPrimitives;
     }
   }
 

@@ -1,3 +1,4 @@
+import { type AdvisedTimeouts, longestAdvice } from '../../cib/document/advised-timeouts.js';
 import { tryInterval } from '../../cib/time/interval.js';
 import { Element } from '../../cib/xml/element.js';
 import { type Action, type AgentMetadata, advised, currentRole } from './metadata.js';
@@ -52,14 +53,19 @@ function advisedOperation({ name, advice }: Action): Element {
   return op;
 }
 
-/** One monitor for every role but the promoted one, and one for that. The cluster tells them apart by their intervals. */
+/**
+ * One monitor for every role but the promoted one, and one for that. The cluster tells them apart by their intervals.
+ * An agent that advises no interval gets none: it may be meant only to be probed.
+ */
 export function advisedMonitors(metadata: AgentMetadata): { interval: string; role?: 'Promoted' }[] {
-  const all = metadata.actions.filter(({ name }) => name === 'monitor').map(advisedOperation);
-  const intervalOf = (op: Element | undefined): string =>
-    tryInterval(op?.get('interval') ?? '0') ? (op?.get('interval') as string) : DEFAULT_INTERVAL;
-  const interval = intervalOf(all.find((op) => !['Promoted', 'Stopped'].includes(op.get('role') ?? '')));
-  if (all.length === 0 || !isPromotable(metadata)) return all.length === 0 ? [] : [{ interval }];
-  const promoted = intervalOf(all.find((op) => op.get('role') === 'Promoted') ?? all[0]);
+  const all = metadata.actions
+    .filter(({ name }) => name === 'monitor')
+    .map(advisedOperation)
+    .filter((op) => tryInterval(op.get('interval') ?? '0') && op.get('role') !== 'Stopped');
+  const interval = (all.find((op) => op.get('role') !== 'Promoted') ?? all[0])?.get('interval');
+  if (interval === undefined) return [];
+  if (!isPromotable(metadata)) return [{ interval }];
+  const promoted = all.find((op) => op.get('role') === 'Promoted')?.get('interval') ?? interval;
   const intervalMs = tryInterval(interval) ?? 0;
   const distinct = tryInterval(promoted) === intervalMs ? `${Math.floor(intervalMs / 1000) + 1}s` : promoted;
   return [{ interval }, { interval: distinct, role: 'Promoted' }];
@@ -94,6 +100,11 @@ export function completeIntervals(resource: Element, metadata?: AgentMetadata, s
     if (kept) op.set('interval', kept);
   }
 }
+
+export const advisedTimeouts = (metadata: AgentMetadata): AdvisedTimeouts =>
+  longestAdvice(
+    metadata.actions.map(({ name, advice }) => [name, tryInterval(new Map(advice).get('timeout') ?? '0') ?? 0]),
+  );
 
 /** Whether instances of an agent can be promoted. */
 export const isPromotable = ({ actions }: AgentMetadata): boolean =>

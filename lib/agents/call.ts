@@ -6,6 +6,7 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { createNode, findNode } from '../../cib/cluster/nodes.js';
 import { configuredOperations, findConfig, isRecurringMonitor } from '../../cib/cluster/operations/config.js';
 import { operationMeta } from '../../cib/cluster/operations/meta.js';
+import { actionTimeoutMs } from '../../cib/cluster/operations/timeout.js';
 import { actionAttributes, metaName } from '../scheduler/graph/attributes.js';
 import { attachKinds } from '../scheduler/kinds/kinds.js';
 import type { AgentCall } from './run.js';
@@ -25,12 +26,13 @@ export function agentCall(primitive: Primitive, nodeName: string, name: string, 
   action.meta = operationMeta(primitive, node, name, intervalMs, config);
   action.extra = pairsOf(cluster, config?.xml, 'instance_attributes', { node });
   const meta = [...primitive.meta].map(([key, value]) => [metaName(key), value] as const);
+  const timeoutMs = actionTimeoutMs(action);
   return {
     agent: { standard: agent.class, provider: agent.provider, type: agent.type },
     action: name,
     instance: primitive.unique ? id : (xml.id ?? id),
-    parameters: new Map([...meta, ...actionAttributes(action, true)]),
-    timeoutMs: Number(action.meta.get('timeout')),
+    parameters: new Map([...meta, ...actionAttributes(action, true)]).set(metaName('timeout'), String(timeoutMs)),
+    timeoutMs,
   };
 }
 

@@ -1,7 +1,9 @@
+import { takesAdvice } from '../../cib/document/advised-timeouts.js';
 import type { OptionList } from '../../cib/options/option.js';
 import { millisecondsOf, onlyHides, type ResourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type AgentMetadata, advised } from './metadata.js';
+import { hasOwnTimeout } from './raised-timeouts.js';
 
 /** A mismatch between a resource and its agent's metadata. */
 export interface AgentFinding {
@@ -138,6 +140,7 @@ function checkTimeout(
       : undefined);
   const advice = advised(metadata, name, 'timeout', name === 'monitor' ? selectorOf(op) : {});
   if (given === undefined || advice === undefined) return [];
+  if (!resource.isFenceDevice && takesAdvice(name, hasOwnTimeout(op) ? 'own' : 'op_defaults')) return [];
   const givenMs = millisecondsOf(given);
   const advisedMs = millisecondsOf(advice);
   if (givenMs === undefined || advisedMs === undefined || givenMs >= advisedMs) return [];

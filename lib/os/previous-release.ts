@@ -16,3 +16,9 @@ export const PREVIOUS_DC_BUILD = 'metronome-0.9.0';
 
 /** Fields of a controller's `synced`. A node that omits them cannot probe a resource and keep its history. */
 export const SYNCED_MARKS = { reprobes: true } as const;
+
+/** It ignores the timeouts that agents advise. */
+export const RELEASE_WITHOUT_ADVICE = '0.9.0';
+
+/** @param build a version, or the id of a build */
+export const ignoresAdvice = (build: string): boolean => build.startsWith(RELEASE_WITHOUT_ADVICE);

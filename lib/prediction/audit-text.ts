@@ -95,7 +95,14 @@ export function consequenceText(consequence: Consequence, services?: GroupIndex)
   return `If ${what}:\n${(lines.length > 0 ? lines : ['no resource is affected']).map((line) => `  ${line}\n`).join('')}`;
 }
 
-export function auditSummary(consequences: readonly Consequence[], faults: readonly string[] = []): string {
+export const unnoticedText = (ids: readonly string[]): string =>
+  `a crash of ${listText(ids)} goes unnoticed, and is not recovered: add a monitor with \`configure monitor ${ids[0]} 30s\``;
+
+export function auditSummary(
+  consequences: readonly Consequence[],
+  faults: readonly string[] = [],
+  unnoticed: readonly string[] = [],
+): string {
   if (consequences.length === 0) return 'No failure was simulated: no node is online, or no resource is active.\n';
   const harmful = consequences.filter(causesOutage).length;
   const pinned = consequences.filter(harmsOnlyPinned).length;
@@ -108,7 +115,8 @@ export function auditSummary(consequences: readonly Consequence[], faults: reado
       : []),
   ];
   if (verdicts.length > 0) return `${count}: ${verdicts.join('; ')}.\n`;
-  return `${count}: ${faults.length > 0 ? 'the errors above need attention' : 'no single point of failure'}.\n`;
+  if (faults.length > 0) return `${count}: the errors above need attention.\n`;
+  return `${count}: no single point of failure${unnoticed.length > 0 ? ', apart from the resources without a monitor' : ''}.\n`;
 }
 
 const allNames = (names: readonly string[]): string => names.join(', ');

@@ -15,6 +15,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { releaseGarbage } from '../os/garbage.js';
 import { orderingCycles } from '../scheduler/orderings/cycles.js';
 import { constraintOf } from '../services/explain/edit.js';
+import { unmonitoredAmong } from '../services/unmonitored.js';
 import type { ActionTimes } from '../simulation/execute.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';
 import { blockageOf, doubleRunCause, type Effects, effectsOf } from './engine/effects.js';
@@ -245,3 +246,7 @@ export function existingFaults(cluster: PresentCluster, start: Prediction): stri
     listed('no promoted instance after the pending actions', coming.unpromoted),
   ].filter((text) => text !== undefined);
 }
+
+/** The active primitives without a monitor. The audit predicts their recovery as if their failure were noticed. */
+export const unnoticedCrashes = ({ cluster }: Prediction): string[] =>
+  unmonitoredAmong(primitivesOf(cluster).filter(({ activeNodes }) => activeNodes.length > 0));

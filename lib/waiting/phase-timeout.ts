@@ -1,7 +1,6 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { isPrimitive } from '../../cib/cluster/model/relations.js';
-import { findConfig } from '../../cib/cluster/operations/config.js';
-import { operationMeta } from '../../cib/cluster/operations/meta.js';
+import { operationTimeoutMs } from '../../cib/cluster/operations/timeout.js';
 import { partsOf } from './state.js';
 
 export type Phase = 'stop' | 'start';
@@ -15,6 +14,6 @@ const TASKS: Readonly<Record<Phase, readonly string[]>> = { stop: ['demote', 'st
 export function phaseTimeout(cluster: Cluster, ids: readonly string[], phase: Phase): number {
   return partsOf(cluster, ids)
     .filter(isPrimitive)
-    .flatMap((part) => TASKS[phase].map((task) => operationMeta(part, undefined, task, 0, findConfig(part, task, 0))))
-    .reduce((sum, meta) => sum + (Number(meta.get('timeout')) || 0), ALLOWANCE_MS);
+    .flatMap((part) => TASKS[phase].map((task) => operationTimeoutMs(part, undefined, task)))
+    .reduce((sum, ms) => sum + ms, ALLOWANCE_MS);
 }

@@ -91,5 +91,5 @@ export async function planResult(
 export async function planStaged(session: Session, words: CommitWords): Promise<CommandResult<Preview>> {
   const staged = await session.workspace({ showsConflicts: false });
   if (staged.isChanged) session.commitWithheld ??= 'did not follow `plan`';
-  return planResult(session, await planOfStaged(session, await session.completed(staged), words), words.at);
+  return planResult(session, await planOfStaged(session, staged, words), words.at);
 }

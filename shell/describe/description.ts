@@ -1,4 +1,5 @@
 /** What the CIB says about one resource or node, as plain data. */
+
 import { holdOf } from '../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Location } from '../../cib/cluster/model/constraint.js';
@@ -7,6 +8,7 @@ import { bundleOf, isGuest, primitivesIn, printableId, within } from '../../cib/
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../cib/cluster/model/role.js';
 import { promotedOf } from '../../cib/cluster/placement/services.js';
+import type { AdvisedTimeouts } from '../../cib/document/advised-timeouts.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { type ResourceView, resourcesIn, sectionEntries } from '../../cib/view/view.js';
@@ -43,6 +45,8 @@ export interface Sources {
   /** The same CIB at the time for rules. */
   readonly ruled: Cluster;
   readonly secret: RegExp | undefined;
+  /** The advised timeouts that the cluster applies to the subject. */
+  readonly advice?: AdvisedTimeouts | undefined;
 }
 
 /** @returns undefined unless it is a resource, node, tag or template */
@@ -99,7 +103,7 @@ function relationsOf(
   return { needs, indirectNeeds: indirectNeeds(), neededBy, stopsWith: services };
 }
 
-function describeResource(view: ResourceView, { present, ruled, secret }: Sources): Description {
+function describeResource(view: ResourceView, { present, ruled, secret, advice }: Sources): Description {
   const { id, kind, parent } = view;
   const parts = partsOf(present, view);
   const primitives = primitivesIn(parts.get(id) ?? []);
@@ -126,7 +130,7 @@ function describeResource(view: ResourceView, { present, ruled, secret }: Source
       .map((each) => ({ id: each.id, state: accountOf(parts.get(each.id) ?? []).state })),
     tags: tagsOf(present, [id, parent?.id, view.top.id]),
     settings: withOverrides(
-      resourceSettings(view, { now: ruled.run.now, nodeAttributes: place?.attributes, secret }),
+      resourceSettings(view, { now: ruled.run.now, nodeAttributes: place?.attributes, secret, advice }),
       ruledCopies[0],
     ),
     fencingLevels: levelsOfDevice(

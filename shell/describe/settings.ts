@@ -3,6 +3,7 @@
 import { bundleOf, cloneOf, isClone } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { CANNOT_RECUR } from '../../cib/cluster/operations/key.js';
+import type { AdvisedTimeouts } from '../../cib/document/advised-timeouts.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import {
@@ -14,6 +15,7 @@ import {
   settingsOf,
 } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
+import { raisedTimeouts } from '../../lib/agents/raised-timeouts.js';
 import type { ValueOf } from '../../lib/shape/shape.js';
 import type { SETTING } from './shape.js';
 
@@ -21,6 +23,8 @@ export type EffectiveSetting = ValueOf<typeof SETTING>;
 
 export interface Reading extends Moment {
   readonly secret: RegExp | undefined;
+  /** The timeouts that a primitive's agent advises, if the cluster applies them. */
+  readonly advice?: AdvisedTimeouts | undefined;
 }
 
 const INNER_ELEMENTS = new Set(['nvpair', 'op', 'operations', 'instance_attributes', 'meta_attributes', 'utilization']);
@@ -58,19 +62,31 @@ const BASIC_ACTIONS = ['start', 'stop'];
 function operationSettings(view: ResourceView, reading: Reading): EffectiveSetting[] {
   const { element } = view;
   const operations = view.operations.filter(({ name, intervalMs }) => intervalMs === 0 || !CANNOT_RECUR.test(name));
+  const raised = raisedTimeouts(view, reading.advice, (settings) => settings.definitionAt('timeout', reading)?.value);
+  const metaOf = (section: string, name: string, intervalMs = 0, op?: Element): EffectiveSetting[] => {
+    const settings = effective(section, view.operationMeta(name, intervalMs), element, reading);
+    const advisedMs = raised.find((each) => each.name === name && each.element === op)?.advisedMs;
+    if (advisedMs === undefined) return settings;
+    const advised = {
+      section,
+      name: 'timeout',
+      value: `${advisedMs / 1000}s`,
+      origin: 'agent',
+      varies: false,
+    } as const;
+    return [...settings.filter((each) => each.name !== 'timeout'), advised];
+  };
   const configured = operations.flatMap(({ name, intervalMs, role, element: op }) => {
     const isAmbiguous = operations.some((each) => each.element !== op && each.name === name && each.role === role);
     const section = ['op', name, role, isAmbiguous && op.get('interval')].filter(Boolean).join(' ');
     const implied = intervalMs > 0 ? ['name', 'role'] : ['name', 'role', 'interval'];
-    return [view.operationMeta(name, intervalMs), settingsOf(op, 'instance_attributes')]
-      .flatMap((settings) => effective(section, settings, element, reading))
-      .filter((each) => !implied.includes(each.name));
+    const parameters = effective(section, settingsOf(op, 'instance_attributes'), element, reading);
+    return [...metaOf(section, name, intervalMs, op), ...parameters].filter((each) => !implied.includes(each.name));
   });
-  const others = BASIC_ACTIONS.filter((action) => !operations.some(({ name }) => name === action));
-  return [
-    ...configured,
-    ...others.flatMap((name) => effective(`op ${name}`, view.operationMeta(name), element, reading)),
-  ];
+  const others = [...new Set([...BASIC_ACTIONS, ...raised.map(({ name }) => name)])].filter(
+    (action) => !operations.some(({ name }) => name === action),
+  );
+  return [...configured, ...others.flatMap((name) => metaOf(`op ${name}`, name))];
 }
 
 export const resourceSettings = (view: ResourceView, reading: Reading): EffectiveSetting[] => [

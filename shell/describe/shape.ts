@@ -17,6 +17,7 @@ const ORIGINS = [
   'reference',
   'transient',
   'scheduler',
+  'agent',
 ] as const;
 
 const OTHER_KINDS = OBJECT_KINDS.filter(({ section }) => !['resources', 'nodes', 'tags'].includes(section)).map(

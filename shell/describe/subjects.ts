@@ -1,11 +1,19 @@
 /** Describes whatever the words of `describe` select. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { recordedAdvice } from '../../cib/cluster/operations/timeout.js';
+import type { AdvisedTimeouts } from '../../cib/document/advised-timeouts.js';
 import { isConstraint, resourcesOf } from '../../cib/references/constraints.js';
 import { CibError } from '../../cib/result/error.js';
+import { resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
+import { dcIgnoringAdvice } from '../../lib/agents/advice-support.js';
+import { advisedTimeouts } from '../../lib/agents/advise.js';
+import { agentCatalog } from '../../lib/agents/catalog.js';
 import { unknownIdText } from '../../lib/command/suggest.js';
 import { type ConfiguredObject, NODE } from '../../lib/editing/objects.js';
 import { Configuration } from '../../lib/editing/workspace.js';
+import type { Environment } from '../../lib/os/environment.js';
 import { dependencyGraph, unpackWithConstraints } from '../../lib/scheduler/dependencies/dependencies.js';
 import { isSelector, objectsOf, resourceIds } from '../levels/selector.js';
 import { PLAIN } from '../syntax/paint.js';
@@ -30,19 +38,41 @@ function subjectsOf(configuration: Configuration, word: string, isNode: boolean)
   return subjects.length > 0 ? subjects : [{ id: word, isNode }];
 }
 
+/** The advice that the nodes have recorded, or else that of the agent on this host. */
+async function adviceOf(cluster: Cluster, resource: Element, env: Environment): Promise<AdvisedTimeouts | undefined> {
+  const { agent, template, isPrimitive, isFenceDevice } = resourceView(resource);
+  if (!agent || !isPrimitive || isFenceDevice || dcIgnoringAdvice(cluster.cib)) return undefined;
+  const recorded = recordedAdvice(cluster, template ?? resource);
+  const metadata = recorded ? undefined : await agentCatalog(env).metadata(agent);
+  return metadata ? advisedTimeouts(metadata) : recorded;
+}
+
 /**
  * @param present with its constraints unpacked
  * @param stored the CIB before any upgrade of its schema
  * @throws CibError `ENXIO` if a word selects nothing
  */
-export function describeAll(present: Cluster, stored: Element, question: Question, secret?: RegExp): Description[] {
+export async function describeAll(
+  present: Cluster,
+  stored: Element,
+  question: Question,
+  env: Environment,
+  secret?: RegExp,
+): Promise<Description[]> {
   const { words, at } = question;
   const sources = { present, ruled: at === undefined ? present : unpackWithConstraints(present.cib, at), secret };
   const configuration = new Configuration(stored);
   const subjects = words.flatMap((word) => subjectsOf(configuration, word, question.isNode));
+  const advice = new Map<string, AdvisedTimeouts | undefined>();
+  for (const { id } of subjects.filter(({ isNode }) => !isNode)) {
+    const object = configuration.findResource(present.resourcesById.get(id)?.xml.id ?? id);
+    if (object) advice.set(id, await adviceOf(present, object.element, env));
+  }
   const descriptions = subjects.map(({ id, isNode }) => {
     const object = isNode ? undefined : configuration.findResource(id);
-    const found = describe({ id, isNode }, sources) ?? (object && describeObject(configuration, object, sources));
+    const found =
+      describe({ id, isNode }, { ...sources, advice: advice.get(id) }) ??
+      (object && describeObject(configuration, object, sources));
     if (found) return at === undefined ? found : { ...found, at: new Date(at).toISOString() };
     const others = isNode ? [] : configuration.objects.filter(({ kind }) => kind !== NODE).map((each) => each.id);
     const known = [...others, ...present.nodes.map(({ name }) => name)];

@@ -25,6 +25,7 @@ const field = (label: string, ...entries: Part[]): string[] =>
     .map((line, at) => (at === 0 ? `${label}:` : '').padEnd(LABEL_WIDTH) + line);
 
 function originText({ origin, from, rule, varies, value }: EffectiveSetting): string {
+  if (origin === 'agent') return "the agent's advice";
   const place = origin === 'default' ? from : joined(' ', origin, from);
   if (value === null) return `${place}, until rule ${rule} applies`;
   return joined(', ', place, rule ? `rule ${rule}` : varies && 'until a rule applies');

@@ -5,7 +5,6 @@ import { type Draft, dropDraft, findDraft, saveDraft } from './draft.js';
 export async function saveEdits(session: Session): Promise<void> {
   const workspace = session.openWorkspace;
   if (!workspace?.isChanged) return;
-  await session.completeStaged();
   const { location } = await session.cib();
   const older = workspace.isResumed ? undefined : findDraft(location, session.env);
   if (older) session.say('warning', `replacing the saved edits from ${savedAt(older)}`);

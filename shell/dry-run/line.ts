@@ -13,7 +13,6 @@ export async function dryRunOf(session: Session, run: (other: Session) => Promis
   try {
     if (staged?.isChanged) {
       const { base, cib, changed, renames } = staged;
-      other.typedPrimitives = new Set(session.typedPrimitives);
       await other.resume({ base, cib: cib.clone(), changed: [...changed], renames });
     }
     const result = await run(other);

@@ -96,7 +96,7 @@ const CORE: readonly Preference[] = [
   string('core.report_tool_options', '', 'options given to report by history'),
   string('core.lock_timeout', '120', 'seconds that cluster join waits for the cluster lock'),
   flag('core.no_ssh', 'no', 'never connect to other nodes'),
-  flag('core.safe_operations', 'yes', 'give a new primitive the advised monitor and timeouts that it lacks'),
+  flag('core.safe_operations', 'yes', 'give a typed primitive the advised monitor, if it has none'),
   flag('core.has_ra_advised_op', 'no', 'add all advised operations to new resources, instead of safe_operations'),
   flag('core.has_fa_advised_op', 'no', 'add advised operations to new fence devices, with has_ra_advised_op'),
   flag('core.OCF_1_1_SUPPORT', 'no', 'write roles as Promoted and Unpromoted'),

@@ -63,6 +63,8 @@ export class Reality {
   onMigrated: ((source: string) => void) | undefined;
   /** Nodes without access to the shared disk: what runs there can do no harm. */
   readonly revoked = new Set<string>();
+  /** What every agent prints for `meta-data`; undefined if that fails. */
+  metadata: string | undefined = METADATA;
   /** Milliseconds that an action takes, if it is slow by nature. */
   durationOf = (_node: string, _action: ResourceAction): number | undefined => undefined;
   /** An executor begins an action, before it has the secrets. */
@@ -202,7 +204,10 @@ class SimulatedAgents implements Agents {
     this.reality.alerts.push({ node: this.node, ...variables });
     return { kind: 'exited', status: 0, stdout: '', stderr: '' };
   }
-  metadata = async (): Promise<string> => METADATA;
+  metadata = async (): Promise<string> => {
+    if (this.reality.metadata === undefined) throw new CibError('EIO', 'meta-data failed');
+    return this.reality.metadata;
+  };
 
   start(action: ResourceAction, secrets: SecretValues = {}): RunningOperation {
     const { nodes, units, devices } = this.builtIn;

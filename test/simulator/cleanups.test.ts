@@ -16,8 +16,8 @@ t.test('only an override confirms that a blocked resource has stopped', { timeou
     const { site } = run;
     const [, node] = rolesOf(site);
     await place(run, 'x', node);
-    site.reality.secretFailure = (name, { resource, action, interval }) =>
-      name === node.name && resource === 'x' && action === 'monitor' && interval === 0
+    site.reality.secretFailure = (name, { resource, action, parameters }) =>
+      name === node.name && resource === 'x' && action === 'monitor' && !parameters['CRM_meta_interval']
         ? { status: 'done', exit: Exit.notInstalled }
         : undefined;
     const placesAfter = async (line: string): Promise<string[]> => {

@@ -1,4 +1,5 @@
 /** The cluster in Prometheus's text format. Labels hold only names and codes, never a parameter's value. */
+
 import { blocksOf } from '../../cib/cluster/blocks.js';
 import { failureIndex } from '../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../cib/cluster/find.js';
@@ -9,8 +10,7 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { roleName } from '../../cib/cluster/model/role.js';
-import { findConfig } from '../../cib/cluster/operations/config.js';
-import { metaOf } from '../../cib/cluster/operations/shared-meta.js';
+import { operationTimeoutMs } from '../../cib/cluster/operations/timeout.js';
 import { operationsOn } from '../../cib/cluster/placement/instances.js';
 import { failedRollbacksIn } from '../../cib/document/trial.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
@@ -125,9 +125,9 @@ function addOperations(metrics: Metrics, primitive: Primitive, node: Node): void
   for (const entry of operationsOn(primitive, node)) {
     const { task: operation, interval: intervalMs, took, status } = readEntry(entry);
     if (!entry.has('exec-time') || took < 0 || status === Execution.pending || isFailureEntry(entry)) continue;
-    const meta = metaOf(primitive, node, operation, intervalMs, findConfig(primitive, operation, intervalMs));
+    const timeoutMs = operationTimeoutMs(primitive, node, operation, intervalMs);
     const labels = { resource, node: node.name, operation, interval: `${intervalMs / 1000}s` };
     metrics.add('operation_duration_seconds', labels, took / 1000, Math.max);
-    metrics.add('operation_timeout_seconds', labels, Number(meta.get('timeout')) / 1000, Math.max);
+    metrics.add('operation_timeout_seconds', labels, timeoutMs / 1000, Math.max);
   }
 }

@@ -29,12 +29,17 @@ export function entryIds({ resource, task, interval, failed, attributes }: Recor
 
 const NON_PARAMETERS = new Set(['id', 'crm_feature_set', 'op-digest', 'on_node', 'on_node_uuid', 'pcmk_external_ip']);
 
+/** In a recurring operation whose timeout the agent's advice has raised: the configured one, for its digest. */
+export const CONFIGURED_TIMEOUT = 'CRM_meta_configured_timeout';
+
 /** The action attributes that a digest covers: the parameters, and the timeout of a recurring operation. */
 export function digestedParameters(attributes: ReadonlyMap<string, string>): Map<string, string> {
   const recurring = (attributes.get('CRM_meta_interval') ?? '0') !== '0';
   const isDigested = (name: string): boolean =>
     name.startsWith('CRM_meta_') ? recurring && name === 'CRM_meta_timeout' : !NON_PARAMETERS.has(name);
-  return new Map([...attributes].filter(([name]) => isDigested(name)));
+  const digested = new Map([...attributes].filter(([name]) => isDigested(name)));
+  const configured = recurring ? attributes.get(CONFIGURED_TIMEOUT) : undefined;
+  return configured === undefined ? digested : digested.set('CRM_meta_timeout', configured);
 }
 
 /** The parameter digest that history entries record. */

@@ -1,3 +1,4 @@
+import { takesAdvice } from '../../document/advised-timeouts.js';
 import { CibError } from '../../result/error.js';
 import { agentOf } from '../../rules/agent.js';
 import { secondsSinceYearOne } from '../../time/arithmetic.js';
@@ -15,6 +16,8 @@ import { configuredOperations, isRecurringMonitor, type OperationConfig } from '
 import { onFailOf, validateOnFail } from './on-fail.js';
 
 export const DEFAULT_TIMEOUT_MS = 20_000;
+/** An internal meta-attribute: whether the timeout is a default, which the agent's advice raises (`timeout.ts`). */
+export const TAKES_ADVICE = '#takes-advice';
 const INT_MAX = 2_147_483_647;
 
 /**
@@ -38,11 +41,15 @@ export function operationMeta(
     const timeout = mostFrequentMonitor(resource)?.xml.get('timeout');
     if (timeout !== undefined) meta.set('timeout', timeout);
   }
+  const hasOwnTimeout = meta.has('timeout');
   addPairs(meta, cluster, cluster.operationDefaults, 'meta_attributes', criteria);
   meta.delete('id');
   if (interval > 0) meta.set('interval', String(interval));
   else meta.delete('interval');
-  if (agentCapabilities(xml.get('class')).fencing && (name === 'start' || isProbe)) {
+  const { fencing } = agentCapabilities(xml.get('class'));
+  const origin = hasOwnTimeout ? 'own' : meta.has('timeout') ? 'op_defaults' : 'none';
+  meta.set(TAKES_ADVICE, String(!fencing && takesAdvice(name, origin)));
+  if (fencing && (name === 'start' || isProbe)) {
     const timeout = parameters(resource, node).get('pcmk_monitor_timeout');
     if (timeout !== undefined) meta.set('timeout', timeout);
   }

@@ -1,8 +1,10 @@
 /** The operation meta attribute `max-fail-ignore`. The executor applies it; the scheduler only passes it on. */
+
 import { failIgnoreLimit, MAX_FAIL_IGNORE } from '../../options/fail-ignore.js';
 import type { Primitive } from '../model/resource.js';
 import { configuredOperations, isRecurringMonitor } from './config.js';
 import { operationMeta } from './meta.js';
+import { actionTimeoutMs } from './timeout.js';
 
 export interface MonitorTolerance {
   readonly intervalMs: number;
@@ -20,7 +22,7 @@ export function toleratingMonitors(primitive: Primitive): MonitorTolerance[] {
       const { intervalMs } = config;
       const meta = operationMeta(primitive, primitive.activeNodes[0], 'monitor', intervalMs, config);
       const limit = failIgnoreLimit(meta.get(MAX_FAIL_IGNORE));
-      const detectionMs = (limit + 1) * (intervalMs + Number(meta.get('timeout')));
+      const detectionMs = (limit + 1) * (intervalMs + actionTimeoutMs({ resource: primitive, task: 'monitor', meta }));
       return limit > 0 ? [{ intervalMs, limit, detectionMs }] : [];
     });
 }

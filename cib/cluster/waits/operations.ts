@@ -15,6 +15,7 @@ import { findNode } from '../nodes.js';
 import { findConfig } from '../operations/config.js';
 import { operationMeta } from '../operations/meta.js';
 import { onFailOf } from '../operations/on-fail.js';
+import { actionTimeoutMs } from '../operations/timeout.js';
 import { isPendingEntry, isReachable } from '../placement/instances.js';
 import { timing, type Wait } from './wait.js';
 
@@ -110,6 +111,7 @@ function waitFor(primitive: Primitive, node: Node, begun: Begun): Wait | undefin
   const meta = operationMeta(primitive, node, name, interval, findConfig(primitive, name, interval));
   const delayMs = int(meta.get('start-delay'), 0);
   if (interval > 0 && delayMs > MAX_AWAITED_START_DELAY_MS) return undefined;
+  const timeoutMs = actionTimeoutMs({ resource: primitive, task: name, meta }) + delayMs;
   const consequence = ON_FAILURE[onFailOf(primitive, name, interval, meta.get('on-fail'))] ?? '';
   const end = task === 'notify' ? 'the cluster goes on without it' : `it fails${consequence}`;
   const delay = delayMs > 0 ? ' The times include its start-delay.' : '';
@@ -119,7 +121,7 @@ function waitFor(primitive: Primitive, node: Node, begun: Begun): Wait | undefin
     node: node.name,
     resource: withoutInstance(primitive.id),
     task,
-    ...timing(primitive.cluster.run.now, begun.since, begun.timeoutMs ?? int(meta.get('timeout'), 0) + delayMs),
+    ...timing(primitive.cluster.run.now, begun.since, begun.timeoutMs ?? timeoutMs),
     detail: `Actions that depend on it wait for its result.${delay}`,
     remedy: `If it hangs, ${inspection(primitive, node)}. At the timeout ${end}.`,
   };

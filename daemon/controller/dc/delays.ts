@@ -11,11 +11,11 @@ export interface Delay
 }
 
 /** @param key the action's transition key */
-export function actionDelay({ action, beganAt }: RunningAction, key: string): Delay[] {
+export function actionDelay({ action, beganAt, extension = 0 }: RunningAction, key: string): Delay[] {
   const { node, resource, timeout } = action;
   if (!node || !resource) return [];
   const reports = reportedBy(action);
-  const notice = { key, task: operationOf(action), resource: resource.id, timeoutMs: timeout, reports };
+  const notice = { key, task: operationOf(action), resource: resource.id, timeoutMs: timeout + extension, reports };
   return [{ kind: 'action', nodes: [node.name], startedAt: beganAt, action: notice }];
 }
 

@@ -1,7 +1,9 @@
+import { isProbe } from '../../../cib/cluster/operations/key.js';
+import type { AdvisedTimeouts } from '../../../cib/document/advised-timeouts.js';
 import type { AgentReference } from '../../../lib/clients/executor/executor.js';
 import type { GraphAction } from '../transition/graph.js';
 import { readKey } from '../transition/key.js';
-import { type AgentTraits, NO_TRAITS, readTraits } from './traits.js';
+import { type AgentTraits, NO_TRAITS, readTimeouts, readTraits } from './traits.js';
 
 /** An action that the DC has ordered, with its transition key. */
 export interface Ordered {
@@ -27,9 +29,6 @@ const WITH_PARAMETERS = new Set(['ocf', 'stonith']);
 export const agentName = ({ standard, provider, type }: AgentReference): string =>
   [standard, ...(provider === undefined ? [] : [provider]), type].join(':');
 
-const needsMetadata = ({ standard }: AgentReference, task: string): boolean =>
-  WITH_PARAMETERS.has(standard) && DIGESTED.has(task);
-
 function transitionOf(key: string): string {
   const parts = readKey(key);
   return parts ? `${parts.transition}:${parts.term}` : key;
@@ -38,6 +37,8 @@ function transitionOf(key: string): string {
 /** The metadata of one node's agents, and the actions that wait for it. All maps are by agent name. */
 export class AgentMetadata {
   private readonly traits = new Map<string, AgentTraits>();
+  /** The last that could be read: a stop during a package upgrade still needs its time. */
+  private readonly advice = new Map<string, AdvisedTimeouts>();
   private readonly waiting = new Map<string, Ordered[]>();
   private readonly requestedIn = new Map<string, string>();
 
@@ -48,9 +49,13 @@ export class AgentMetadata {
     return this.waiting.size > 0;
   }
 
-  /** Undefined if the task does not need the agent's metadata. */
+  /** Undefined if the task's entry does not depend on the agent's metadata. */
   traitsFor(agent: AgentReference, task: string): AgentTraits | undefined {
-    return needsMetadata(agent, task) ? this.traits.get(agentName(agent)) : undefined;
+    return WITH_PARAMETERS.has(agent.standard) && DIGESTED.has(task) ? this.traits.get(agentName(agent)) : undefined;
+  }
+
+  adviceOf(agent: AgentReference): AdvisedTimeouts | undefined {
+    return this.advice.get(agentName(agent));
   }
 
   /**
@@ -70,11 +75,14 @@ export class AgentMetadata {
     return true;
   }
 
-  /** An agent may have been updated: its metadata is read again in each transition that starts it. */
-  private isCurrent(agent: AgentReference, { action: { task }, key }: Ordered): boolean {
-    if (!needsMetadata(agent, task)) return true;
+  /**
+   * An agent may have been updated or installed: its metadata is read again in each transition that starts it, or that
+   * probes it while none could be read.
+   */
+  private isCurrent(agent: AgentReference, { action: { task, interval }, key }: Ordered): boolean {
+    if (!DIGESTED.has(task)) return true;
     const name = agentName(agent);
-    if (task !== 'start') return this.traits.has(name);
+    if (task !== 'start' && (!isProbe(task, interval) || this.advice.has(name))) return this.traits.has(name);
     return !this.waiting.has(name) && this.requestedIn.get(name) === transitionOf(key);
   }
 
@@ -83,6 +91,8 @@ export class AgentMetadata {
     const name = agentName(agent);
     const waiting = this.waiting.get(name) ?? [];
     this.traits.set(name, metadata === undefined ? NO_TRAITS : readTraits(metadata));
+    const advice = metadata === undefined ? undefined : readTimeouts(metadata);
+    if (advice) this.advice.set(name, advice);
     this.waiting.delete(name);
     return waiting;
   }

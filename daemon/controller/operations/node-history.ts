@@ -11,6 +11,7 @@ import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { Exit, failureId, isFailureEntry, lastId } from '../../../cib/cluster/history/operation.js';
 import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
 import { hasOpenFailure } from '../../../cib/cluster/history/outdated.js';
+import { type AdvisedTimeouts, adviceText } from '../../../cib/document/advised-timeouts.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -105,8 +106,10 @@ export class NodeHistory {
   }
 
   /** Drop the entries that become outdated when an operation begins. */
-  begin(request: ResourceAction, action: GraphAction): void {
+  begin(request: ResourceAction, action: GraphAction, advice?: AdvisedTimeouts): void {
     const history = this.getOrCreate(request, action);
+    const isUsed = request.agent.standard !== 'stonith';
+    if (advice && isUsed && (advice.size > 0 || history.advice)) history.advice = adviceText(advice);
     if (action.lockedAt > 0 || history.lockedAt) history.lockedAt = action.lockedAt;
     if (outdatesFailure(request, history)) this.erase(request.resource, failureId(request.resource));
     // A probe does not clear the migration source, because it may run before the migration has ended.

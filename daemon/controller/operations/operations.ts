@@ -1,4 +1,4 @@
-import { Exit, failureId } from '../../../cib/cluster/history/operation.js';
+import { Exit, failureId, lastId, mayBeActive } from '../../../cib/cluster/history/operation.js';
 import { operationName } from '../../../cib/cluster/operations/key.js';
 import type { Reprobe } from '../../../cib/document/reprobes.js';
 import { int } from '../../../cib/number/int.js';
@@ -13,6 +13,8 @@ import { invariant } from '../../../lib/os/invariant.js';
 import type { LogLevel } from '../../../lib/os/logging/log.js';
 import type { GraphAction, GraphNode } from '../transition/graph.js';
 import { NO_TERM, writeKey } from '../transition/key.js';
+import { withAdvice } from './advice.js';
+import { isRepetition, repetitionOf, showsState } from './blind-probes.js';
 import type { Cancellation, OperationEffect, OperationEvent } from './effects.js';
 import type { OperationResult } from './entry.js';
 import { FailedStartStops } from './failed-start-stops.js';
@@ -83,14 +85,15 @@ export class NodeOperations {
         for (const ordered of metadata.received(event.agent, event.metadata)) this.begin(ordered);
         break;
       case 'refused':
-        if (!this.unreported.delete(event.action.userData))
+        if (!this.unreported.delete(event.action.userData) && !isRepetition(event.action))
           this.endAsFailed(event.action, 'notConnected', event.reason);
         break;
       case 'withdrawn':
         this.withdraw(event.action, event.reason);
         break;
       case 'ended':
-        if (this.isWorthRecording(event.result)) this.end(event.result);
+        if (isRepetition(event.result.request)) this.handleRepetition(event.result);
+        else if (this.isWorthRecording(event.result)) this.end(event.result);
         break;
       case 'unreported':
         this.probeAfter(event.actions);
@@ -191,7 +194,10 @@ export class NodeOperations {
   }
 
   private begin({ action, key }: Ordered): void {
-    const request = this.requestOf(action, key);
+    const ordered = this.requestOf(action, key);
+    const advice = this.metadata.adviceOf(ordered.agent);
+    const request = withAdvice(ordered, action, advice);
+    if (request !== ordered) this.extendDeadline(key, request.timeout - ordered.timeout);
     const what = operationName(request.action, request.interval);
     this.log('notice', `Requesting local execution of ${what} operation for ${request.resource} on ${this.node.name}`);
     const reprobe = reprobeIn(request);
@@ -199,7 +205,7 @@ export class NodeOperations {
       this.beginReprobe(request, reprobe);
       return;
     }
-    this.history.begin(request, action);
+    this.history.begin(request, action, advice);
     if (changesState(request)) this.endRecurring(request.resource);
     if (!UNRECORDED.has(request.action)) {
       const pending = {
@@ -241,6 +247,11 @@ export class NodeOperations {
     if (confirms(reprobe, result) && this.history.isConclusive(resource))
       this.effects.push({ kind: 'answer', answer: { key, exitStatus: Exit.notRunning } });
     else this.history.replace(result, this.metadata.traitsFor(agent, action));
+  }
+
+  /** Ask the DC to wait longer for the action with this transition key. */
+  private extendDeadline(key: string, waitMs: number): void {
+    this.effects.push({ kind: 'answer', answer: { key: '', exitStatus: Exit.ok, queued: { key, waitMs } } });
   }
 
   /** After a failed start, a stop first gets the parameters of that start. */
@@ -317,7 +328,7 @@ export class NodeOperations {
         ? `Stopping ${resource} on ${this.node.name} with its former parameters: nothing runs with the new ones`
         : `Probing ${resource} on ${this.node.name}: ${cause}`;
     this.log('notice', text);
-    this.effects.push({ kind: 'answer', answer: { key: '', exitStatus: Exit.ok, queued: { key, waitMs } } });
+    this.extendDeadline(key, waitMs);
     this.effects.push({ kind: 'execute', action: next.execute });
   }
 
@@ -344,8 +355,25 @@ export class NodeOperations {
         this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.error, refused: 'cancelled' } });
     } else if (UNRECORDED.has(action)) {
       this.effects.push({ kind: 'answer', answer: { key: userData, exitStatus: Exit.ok } });
-    } else if (reprobe?.recorded !== undefined) this.endReprobe(result, reprobe);
-    else this.record(result);
+    } else {
+      if (reprobe?.recorded === undefined) this.record(result);
+      else this.endReprobe(result, reprobe);
+      const repetition = repetitionOf(result);
+      if (repetition) this.effects.push({ kind: 'execute', action: repetition });
+    }
+  }
+
+  private handleRepetition(result: ActionResult): void {
+    if (!showsState(result)) return;
+    const { resource, action, interval } = result.request;
+    // After the handover of a remote connection, only the CIB has the entry.
+    const last = this.history.get(resource)?.entries.get(lastId(resource));
+    if (last && !mayBeActive(last)) {
+      this.effects.push({ kind: 'cancel', request: { resource, action, interval, key: '' }, node: this.remoteNode });
+      return;
+    }
+    this.log('notice', `Probing ${resource} on ${this.node.name} again: its agent works again`);
+    this.history.forget(resource, { key: '', exitStatus: Exit.ok });
   }
 
   /** Whether the DC's order or a change of state explains the end of a recurring operation. */

@@ -17,6 +17,7 @@ import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js'
 import { failureIdentity, PASSED_FAILURE } from '../../../cib/cluster/history/passed-failure.js';
 import { exitOf } from '../../../cib/cluster/history/record.js';
 import { timeOf } from '../../../cib/cluster/history/running.js';
+import { ADVISED_TIMEOUTS } from '../../../cib/document/advised-timeouts.js';
 import { SECRETS_FAILURE } from '../../../cib/options/secrets.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { AgentReference, ResourceAction } from '../../../lib/clients/executor/executor.js';
@@ -45,6 +46,8 @@ export interface ResourceHistory {
   migrationSource?: string;
   /** The failure whose monitor has succeeded again before any recovery. */
   passedFailure?: string;
+  /** The timeouts that the agent advises; empty once it has ceased to advise any. */
+  advice?: string;
   container: string | undefined;
   /** Seconds since 1970-01-01 UTC; 0 once the lock is lifted, which must be written to the CIB too. */
   lockedAt: number | undefined;
@@ -57,7 +60,7 @@ export function isStopped({ entries }: ResourceHistory, resource: string): boole
 }
 
 export function resourceElement(id: string, history: ResourceHistory, entries: readonly Element[]): Element {
-  const { agent, container, lockedAt, migrationSource, passedFailure } = history;
+  const { agent, container, lockedAt, migrationSource, passedFailure, advice } = history;
   const element = new Element('lrm_resource', { id, class: agent.standard });
   if (agent.provider !== undefined) element.set('provider', agent.provider);
   element.set('type', agent.type);
@@ -65,6 +68,7 @@ export function resourceElement(id: string, history: ResourceHistory, entries: r
   if (container !== undefined) element.set('container', container);
   if (migrationSource !== undefined) element.set(MIGRATION_SOURCE, migrationSource);
   if (passedFailure !== undefined) element.set(PASSED_FAILURE, passedFailure);
+  if (advice !== undefined) element.set(ADVISED_TIMEOUTS, advice);
   for (const entry of entries) element.append(entry.clone());
   return element;
 }

@@ -1,7 +1,10 @@
+import type { AdvisedTimeouts } from '../../../cib/document/advised-timeouts.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { advisedTimeouts } from '../../../lib/agents/advise.js';
 import { parseAgentXml } from '../../../lib/agents/metadata-xml.js';
+import { parseMetadata } from '../../../lib/agents/parse-metadata.js';
 
 /** The parts of an agent's metadata that history entries depend on. */
 export interface AgentTraits {
@@ -48,4 +51,14 @@ export function readTraits(metadata: string): AgentTraits {
     ),
     secret: secret.length > 0 ? secret : namesWhere((parameter) => DEFAULT_SECRETS.has(parameter.get('name') ?? '')),
   };
+}
+
+/** Undefined if the metadata is invalid. */
+export function readTimeouts(metadata: string): AdvisedTimeouts | undefined {
+  try {
+    return advisedTimeouts(parseMetadata(metadata));
+  } catch (error) {
+    if (error instanceof CibError) return undefined;
+    throw error;
+  }
 }

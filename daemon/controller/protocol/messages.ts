@@ -42,6 +42,7 @@ const ACTION = {
   limit: maybe(number()),
   reason: maybe(text()),
   servesAlone: maybe(flag()),
+  advisedTimeout: maybe(number()),
 } satisfies MembersFor<Omit<GraphAction, 'kind'>>;
 const GRAPH_ACTION = describing<GraphAction>(
   variants({ resource: ACTION, cluster: ACTION, fencing: ACTION, pseudo: ACTION }),

@@ -327,7 +327,9 @@ export class TransitionExecution {
   /** Extend the deadline of an action that is queued on its node. */
   postpone(id: number, waitMs: number): void {
     const running = this.byId.get(id)?.running;
-    if (running?.deadline !== undefined) running.deadline += waitMs;
+    if (running?.deadline === undefined) return;
+    running.deadline += waitMs;
+    running.extension = (running.extension ?? 0) + waitMs;
   }
 
   get deadline(): number | undefined {

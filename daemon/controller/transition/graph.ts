@@ -90,6 +90,11 @@ export interface GraphAction {
   readonly router?: string | undefined;
   /** Milliseconds, including `start-delay`. */
   readonly timeout: number;
+  /**
+   * Present if the timeout is a default that the agent's advice raises. It is the recorded advice in milliseconds, or 0.
+   * The node may know a longer one.
+   */
+  readonly advisedTimeout?: number | undefined;
   /** Milliseconds. */
   readonly interval: number;
   /** The transition does not wait for its result. */
@@ -197,6 +202,7 @@ function readAction(element: Element): GraphAction {
     node: name === undefined ? undefined : { id: nodeId ?? name, name },
     router: element.get('router_node'),
     timeout: (deviceTimeout || meta('timeout')) + meta('start_delay'),
+    ...(element.has('advised-timeout') && { advisedTimeout: int(element.get('advised-timeout'), 0) }),
     interval: meta('interval'),
     noWait: isTrue(parameters['CRM_meta_op_no_wait']),
     expected: meta('op_target_rc'),

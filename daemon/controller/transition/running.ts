@@ -8,6 +8,8 @@ export interface RunningAction {
   readonly beganAt: number;
   /** Undefined for a fencing: the fencer enforces its own timeouts, and always replies. */
   deadline: number | undefined;
+  /** The milliseconds by which its node has extended that. */
+  extension?: number;
 }
 
 export const isMigration = ({ task }: GraphAction): boolean => task === 'migrate_to' || task === 'migrate_from';

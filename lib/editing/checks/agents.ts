@@ -6,7 +6,11 @@ import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js
 import { clusterOptions, mayBe, type ResourceView, resourceView, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
+import { stackIgnoringAdvice } from '../../agents/advice-support.js';
+import { advisedTimeouts } from '../../agents/advise.js';
 import { type AgentFinding, checkOperations, checkParameters } from '../../agents/check.js';
+import type { AgentMetadata } from '../../agents/metadata.js';
+import { ignoredAdviceText, raisedTimeouts } from '../../agents/raised-timeouts.js';
 import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
 import { nearest } from '../../command/suggest.js';
 import type { ObjectChange } from '../objects/changes.js';
@@ -45,10 +49,17 @@ export async function checkAgent(
     ...checkOperations(resource, metadata, !isLocal && sectionIn(workspace.cib, 'op_defaults') !== undefined).map(
       hinted,
     ),
+    ...(isLocal ? [] : ignoredAdvice(resource, metadata, workspace.cib)),
     ...checkParameters(resource, metadata, common)
       .filter(({ isIncomplete }) => element.name === 'primitive' || !isIncomplete)
       .map(hintedParameter),
   ].map(({ code, problem, ...rest }) => ({ ...findingOn(id, code, problem), ...rest }));
+}
+
+function ignoredAdvice(resource: ResourceView, metadata: AgentMetadata, cib: Element): Hinted[] {
+  const raised = resource.element.name === 'primitive' ? raisedTimeouts(resource, advisedTimeouts(metadata)) : [];
+  const stack = raised.length > 0 && stackIgnoringAdvice(cib);
+  return stack ? [{ code: 'timeout-short', problem: ignoredAdviceText(raised, stack) }] : [];
 }
 
 function missingTemplate(workspace: Workspace, name: string): CheckFinding {

@@ -1,9 +1,10 @@
 /** Compares operation timeouts with recorded durations. */
+
 import { parameters } from '../../../cib/cluster/meta.js';
 import { bundleOf, cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { findConfig } from '../../../cib/cluster/operations/config.js';
-import { operationMeta } from '../../../cib/cluster/operations/meta.js';
+import { operationTimeoutMs } from '../../../cib/cluster/operations/timeout.js';
 import { toleranceText, toleratingMonitors } from '../../../cib/cluster/operations/tolerance.js';
 import { crm, setParameter } from '../../protection/fixes.js';
 import { finding, type HealthFinding } from '../codes.js';
@@ -34,7 +35,7 @@ function* checkOperation(primitive: Primitive, recorded: RecordedDuration): Iter
   const config = findConfig(primitive, action, intervalMs, intervalMs === 0);
   if (intervalMs > 0 && !config) return;
   const where = primitive.cluster.nodes.find(({ name }) => name === node);
-  const timeoutMs = Number(operationMeta(primitive, where, action, intervalMs, config).get('timeout'));
+  const timeoutMs = operationTimeoutMs(primitive, where, action, intervalMs);
   if (!(timeoutMs > 0) || ms < WARNING_RATIO * timeoutMs) return;
   const resource = configuredId(primitive);
   yield finding(

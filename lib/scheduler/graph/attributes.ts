@@ -4,6 +4,7 @@ import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { bundleOf, isGuest, isPrimitive } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { actionTimeoutMs, advisedTimeoutMs } from '../../../cib/cluster/operations/timeout.js';
 import { FEATURE_SET } from '../../../cib/document/empty.js';
 import { Element } from '../../../cib/xml/element.js';
 import { kindOf } from '../kinds/kind.js';
@@ -35,6 +36,8 @@ export function actionAttributes(action: Action, located: boolean): Map<string, 
     addMeta('on_node_uuid', node.id);
   }
   for (const [name, value] of action.notifyMeta) addMeta(name, value);
+  // The digest of a recurring operation covers its timeout, so only its node raises that.
+  if (action.intervalMs === 0 && advisedTimeoutMs(action)) addMeta('timeout', String(actionTimeoutMs(action)));
   for (const [name, value] of meta) addMeta(name, value);
   for (let ancestor: Resource | undefined = resource; ancestor; ancestor = ancestor.parent) {
     kindOf(ancestor).addMeta(ancestor, (name, value) => found.set(name, value));

@@ -1,4 +1,5 @@
 /** Decides which destinations the DC records for a transition. See docs/design/destinations.md. */
+
 import { epoch, recheckBy } from '../../../cib/cluster/context.js';
 import { type Action, changesRole } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -7,9 +8,9 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, isPrimitive, primitivesIn, printableId, topResource } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import { actionTimeoutMs } from '../../../cib/cluster/operations/timeout.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { DESTINATIONS, type Destination, destinationKey } from '../../../cib/document/destinations.js';
-import { int } from '../../../cib/number/int.js';
 import {
   type Corrections,
   destinationOf,
@@ -83,9 +84,9 @@ class Course {
     const actions = [...synapses.map(({ action }) => action), ...(waiting?.keys() ?? [])];
     let timeouts = 0;
     for (const action of actions) {
-      const { resource, task, meta } = action;
+      const { resource, task } = action;
       if (!isPrimitive(resource)) continue;
-      timeouts += Math.max(0, int(meta.get('timeout'), 0));
+      timeouts += actionTimeoutMs(action);
       if (!changesRole(task)) continue;
       this.tasks.set(resource, (this.tasks.get(resource) ?? new Set<string>()).add(task));
       if (waiting?.has(action)) this.waiting.add(resource);

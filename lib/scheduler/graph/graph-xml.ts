@@ -7,6 +7,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Graph, Synapse } from '../../../cib/cluster/model/graph.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { advisedTimeoutMs } from '../../../cib/cluster/operations/timeout.js';
 import { servesAlone } from '../../../cib/cluster/serving.js';
 import { destinationsXml } from '../../../cib/document/destinations.js';
 import { DOUBLE_RUN } from '../../../cib/document/double-runs.js';
@@ -65,6 +66,8 @@ function synapseXml(cluster: Cluster, { id, priority, action, inputs }: Synapse,
   const element = new Element('synapse', { id: String(id), ...(priority > 0 && { priority: String(priority) }) });
   const xml = actionXml(cluster, action);
   if (limit !== undefined) xml.set('interlock-limit', String(limit));
+  const advisedMs = eventKind(action) === 'rsc_op' ? advisedTimeoutMs(action) : undefined;
+  if (advisedMs !== undefined) xml.set('advised-timeout', String(advisedMs));
   if (action.task === 'stonith' && action.reason && cluster.safeguards && hasLoopLimit(cluster))
     xml.set('reason', action.reason);
   if (action.task === 'stonith' && cluster.safeguards && action.node && servesAlone(action.node))

@@ -1,7 +1,9 @@
 /** The checks before a migration. */
+
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { ignoredAdviceWarnings } from '../../agents/raised-timeouts.js';
 import { ignoredSettings } from '../../clients/pacemaker/ignored.js';
 import { everywhere } from '../../hosts/fanout.js';
 import type { Setup } from '../../hosts/setup.js';
@@ -41,7 +43,7 @@ async function checkConfiguration(setup: Setup, old: StackTools, next: StackTool
 }
 
 /** @throws CibError if Pacemaker would ignore a property, such as a fencing timeout, that it knows by an older name */
-async function checkSettings({ warn }: Setup, cib: Element, pacemaker: StackTools): Promise<void> {
+async function checkSettings({ warn, context }: Setup, cib: Element, pacemaker: StackTools): Promise<void> {
   const version = /\d+\.\d+\.\d+/.exec((await pacemaker.run('pacemakerd', '--version')).stdout)?.[0];
   for (const { pair, reason, replacement } of ignoredSettings(cib, version)) {
     const hasOldName = pair.parent
@@ -50,4 +52,5 @@ async function checkSettings({ warn }: Setup, cib: Element, pacemaker: StackTool
     if (!replacement) warn(reason);
     else if (!hasOldName) throw new CibError('ENOTSUP', reason);
   }
+  for (const text of await ignoredAdviceWarnings(cib, 'Pacemaker', context.env)) warn(text);
 }

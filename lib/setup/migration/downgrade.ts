@@ -1,4 +1,5 @@
 /** Converts a stopped node's CIB for a release of Pacemaker that need not be installed yet. */
+
 import { existsSync, lchownSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { isOlder } from '../../../cib/document/release.js';
@@ -9,7 +10,9 @@ import { CIB_FILE } from '../../../cib/store/disk.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { ignoredAdviceWarnings } from '../../agents/raised-timeouts.js';
 import { ignoredSettings } from '../../clients/pacemaker/ignored.js';
+import type { Environment } from '../../os/environment.js';
 import { writeDurably } from '../../os/fs/write.js';
 import { detachCibFile, readStoredCib } from '../../store/stored.js';
 
@@ -65,12 +68,17 @@ async function downgrade(cib: Element, given: string): Promise<string[]> {
  * @returns warnings
  * @throws CibError before any change if Pacemaker would reject the result
  */
-export async function downgradeStoredCib(directory: string, version: string, isDryRun: boolean): Promise<string[]> {
+export async function downgradeStoredCib(
+  directory: string,
+  version: string,
+  isDryRun: boolean,
+  env: Environment,
+): Promise<string[]> {
   try {
     const text = await readStoredCib(directory);
     const cib = parseXml(text);
     const isConverted = RELEASES.some(({ featureSet }) => featureSet === cib.get('crm_feature_set'));
-    const warnings = await downgrade(cib, version);
+    const warnings = [...(await downgrade(cib, version)), ...(await ignoredAdviceWarnings(cib, 'Pacemaker', env))];
     if (isDryRun) return warnings;
     const { uid, gid } = statSync(directory);
     const write = (name: string, content: string): void => {

@@ -116,6 +116,7 @@ export const COLUMNS = {
         'What the cluster is doing, unless the state is running or stopped. Absent if it does nothing, in a shadow copy, and for users whom ACLs restrict',
       ),
     ),
+    unmonitored: orNull(text('Its primitives without a monitor, whose crash goes unnoticed, separated by commas')),
   },
   operations: {
     resource: text('The primitive'),

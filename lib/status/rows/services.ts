@@ -1,4 +1,5 @@
 /** One row for each top-level resource. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesIn } from '../../../cib/cluster/model/relations.js';
@@ -9,6 +10,7 @@ import { accountOf, nodeNames } from '../../services/account.js';
 import { holdsInColumn } from '../../services/hold.js';
 import { awaitsRelease, holdsOn } from '../../services/holds.js';
 import { isSettled, SERVICE_STATES, type ServiceState } from '../../services/states.js';
+import { unmonitoredAmong } from '../../services/unmonitored.js';
 import { activityOf, changesByService } from './activity.js';
 import type { Row } from './columns.js';
 import { type RowSelection, selects } from './selection.js';
@@ -48,6 +50,7 @@ export function serviceRows(
       failures: ownFailures.length,
       holds: holdsOn([top], needs).join(',') || null,
       activity: changes && !isSettled(state) ? activityOf(primitives, changes.get(top.id) ?? [], ownFailures) : null,
+      unmonitored: unmonitoredAmong(primitives).join(',') || null,
     };
     return { row, rank: rankOf(top, row) };
   });

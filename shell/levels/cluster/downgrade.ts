@@ -22,7 +22,8 @@ export const DOWNGRADE = command({
       throw new CibError('EBUSY', "The cluster is running on this node: run 'crm cluster stop --all' first");
     const { downgradeStoredCib, ORIGINAL_FILE } = await import('../../../lib/setup/migration/downgrade.js');
     const { cib: directory } = nodeDirectories(session.env);
-    for (const warning of await downgradeStoredCib(directory, version, dryRun)) session.say('warning', warning);
+    for (const warning of await downgradeStoredCib(directory, version, dryRun, session.env))
+      session.say('warning', warning);
     return remarks(
       dryRun
         ? `The CIB can be converted for Pacemaker ${version}`

@@ -23,7 +23,6 @@ export async function commitEdits(session: Session, request: ReviewOptions): Pro
     await commitNothing(session, await session.cib());
     return true;
   }
-  await session.completeStaged();
   const { adopt } = await import('../../rebasing.js');
   let version: Version | undefined;
   try {

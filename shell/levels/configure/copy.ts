@@ -38,8 +38,6 @@ export const COPY = command({
   grammar: sequence({ pairs: PAIRS, assignments: many(ASSIGNMENT) }),
   async run({ pairs: given, assignments }, session) {
     const workspace = await session.workspace();
-    // The copy of a typed primitive needs its monitor too.
-    await session.completeStaged();
     const pairs = given.map(({ from, to }) => ({ from: onlyResource(workspace, from), to }));
     const { stageCopies } = await import('./copy/stage.js');
     const { guardId } = await import('../../../lib/editing/edits.js');

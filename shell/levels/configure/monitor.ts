@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { editOperations } from '../../../lib/editing/edits.js';
 import { makeId, noSuchObject } from '../../../lib/editing/objects.js';
-import { addedMonitors } from '../../agents/safe-operations.js';
+import { replacedMonitors } from '../../agents/added-monitors.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { type Monitor, newMonitor, readMonitor } from '../../syntax/monitor.js';
@@ -16,7 +16,7 @@ const GRAMMAR: Grammar<Monitor> = {
 export const MONITOR = command({
   name: 'monitor',
   summary: 'Add a monitor operation to a resource',
-  help: 'The cluster checks the primitive at this interval, and recovers it if the check fails or times out.\n\nA monitor without a role does not check a promoted instance. Add one for Promoted, with a different interval.\n\nIt replaces the monitor that the commit of `primitive` has added for that role.',
+  help: 'The cluster checks the primitive at this interval, and recovers it if the check fails or times out.\n\nA monitor without a role does not check a promoted instance. Add one for Promoted, with a different interval.\n\nIt replaces the monitor that `primitive` has added for that role.',
   examples: ['monitor vip 10s:20s', 'monitor drbd:Promoted 9s'],
   effect: 'edits',
   grammar: GRAMMAR,
@@ -33,7 +33,7 @@ export const MONITOR = command({
       'monitor',
       (text) => session.say('info', text),
       (editor, primitive) => {
-        for (const added of addedMonitors(primitive, monitor.role)) editor.discard(added);
+        for (const added of replacedMonitors(primitive, monitor)) editor.discard(added);
         const op = newMonitor(primitive, monitor);
         op.set('id', makeId(op, resource, editor.ids));
         editor.insert(editor.childOf(primitive, 'operations'), op);

@@ -7,6 +7,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { constraintsOn, define } from '../../../lib/editing/edits.js';
 import { type DraftObject, isOptions, MASTER, PROPERTY } from '../../../lib/editing/objects.js';
 import { Configuration, type ConfigurationEditor, existingOf, type Workspace } from '../../../lib/editing/workspace.js';
+import { addMonitors, monitorsText } from '../../agents/added-monitors.js';
 import { completeObject } from '../../agents/complete.js';
 import { type Grammar, optional } from '../../grammar/argument.js';
 import { SyntaxFault } from '../../grammar/fault.js';
@@ -90,19 +91,19 @@ const OBJECT_COMMANDS: readonly Command[] = SYNTAXES.map((syntax) => {
     isStatement: true,
     async run(draft: Statement, session: Session) {
       if (kind === MASTER) session.say('warning', `"ms" is deprecated. Please use "clone ${asClone(draft.words)}"`);
-      await completeObject(draft.element, session, await session.workspace());
+      const { element } = draft;
+      const workspace = await session.workspace();
+      await completeObject(element, session, workspace);
+      const monitors = element.name === 'primitive' ? await addMonitors(element, session, workspace) : [];
       await putDraft(draft, session);
-      if (draft.element.name === 'primitive' && (await wantsSafeOperations(session)))
-        session.typedPrimitives.add(draft.element.id ?? '');
+      if (monitors.length === 0) return undefined;
+      const remark = `${element.id}: adding the advised ${monitorsText(monitors)}`;
+      if (session.prompter && session.isConfiguring) session.remarkIfStaged = remark;
+      else session.say('info', remark);
       return undefined;
     },
   });
 });
-
-async function wantsSafeOperations(session: Session): Promise<boolean> {
-  const preferences = await session.preferences();
-  return preferences.isOn('core.safe_operations') && !preferences.isOn('core.has_ra_advised_op');
-}
 
 const asClone = (words: readonly string[]): string =>
   [...words, ...(words.includes('meta') ? [] : ['meta']), 'promotable=true'].join(' ');

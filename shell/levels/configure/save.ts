@@ -34,7 +34,7 @@ export const SAVE = command({
     },
   },
   async run({ selectors, file }, session) {
-    const workspace = withHoldsReleased(await session.completed(await session.workspace()), isTemporary);
+    const workspace = withHoldsReleased(await session.workspace(), isTemporary);
     const xml = selectors[0] === 'xml';
     const text = xml
       ? (await import('./xml.js')).xmlOf(workspace, selectors.slice(1))

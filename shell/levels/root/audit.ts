@@ -30,7 +30,7 @@ export const AUDIT = command({
   later: true,
   readsStatus: true,
   summary: 'Audit the cluster for single points of failure',
-  help: 'Simulates the failure and the isolation of each node, and the permanent local failure of each active instance, one at a time, until the cluster is idle again. It accounts for quorum and fencing, and includes staged edits. Split brain and lasting outages come first, then the recoveries and the assumptions. `nodes` or `resources` limits the audit to those. `full` lists every consequence, with the predicted downtime of each resource.\n\nThe command fails if a failure would cause a lasting outage or run a resource twice, if an enabled resource is already down, if the ordering constraints have a cycle, or if nothing could be simulated. `allow-pinned` accepts the outage of resources that location constraints allow on one node only.',
+  help: 'Simulates the failure and the isolation of each node, and the permanent local failure of each active instance, one at a time, until the cluster is idle again. It accounts for quorum and fencing, and includes staged edits. Split brain and lasting outages come first, then the recoveries and the assumptions. `nodes` or `resources` limits the audit to those. `full` lists every consequence, with the predicted downtime of each resource. A warning names the active resources without a monitor, whose crash goes unnoticed.\n\nThe command fails if a failure would cause a lasting outage or run a resource twice, if an enabled resource is already down, if the ordering constraints have a cycle, or if nothing could be simulated. `allow-pinned` accepts the outage of resources that location constraints allow on one node only.',
   examples: ['audit', 'audit nodes full', 'audit allow-pinned'],
   effect: 'inspects',
   grammar: flags('nodes', 'resources', 'full', 'allow-pinned'),
@@ -66,10 +66,10 @@ export const AUDIT = command({
     }),
   ),
   async run(given, session) {
-    const { audit, auditSize, existingFaults, harmsOnlyPinned, isHarmful } = await import(
+    const { audit, auditSize, existingFaults, harmsOnlyPinned, isHarmful, unnoticedCrashes } = await import(
       '../../../lib/prediction/audit.js'
     );
-    const { auditDetails, auditSummary } = await import('../../../lib/prediction/audit-text.js');
+    const { auditDetails, auditSummary, unnoticedText } = await import('../../../lib/prediction/audit-text.js');
     const { fencingWarnings } = await import('../../../lib/prediction/engine/fencing-warnings.js');
     const { timedBaseline } = await import('../../../lib/health/timed-baseline.js');
     const { present, start, timing } = await timedBaseline(session, await stagedCib(session));
@@ -83,13 +83,15 @@ export const AUDIT = command({
     const nodes = given.has('nodes');
     const resources = given.has('resources');
     const options = { nodes: nodes || !resources, isolation: true, resources: resources || !nodes, timing };
+    const unnoticed = options.resources ? unnoticedCrashes(start) : [];
+    if (unnoticed.length > 0) session.say('warning', unnoticedText(unnoticed));
     const size = auditSize(start, options);
     for (const each of audit(start, options)) {
       consequences.push(each);
       progress?.(`${consequences.length} of ${size} simulated`);
     }
     progress?.('');
-    const summary = auditSummary(consequences, faults);
+    const summary = auditSummary(consequences, faults, unnoticed);
     if (consequences.length === 0) session.say('error', summary.trimEnd());
     else if (isText)
       session.console.out(summary + auditDetails(consequences, start.cib, given.has('full'), session.isOnTerminal));

@@ -48,7 +48,13 @@ ${AT_HELP} The state and the failures remain the present ones.`,
     const secret = await (await import('../secrets.js')).secretNames(session);
     const stored = await wholeCib(session);
     const descriptions: Description[] = [];
-    for (const found of describeAll(await clusterFor(session, true, stored), stored, question, secret))
+    for (const found of await describeAll(
+      await clusterFor(session, true, stored),
+      stored,
+      question,
+      session.env,
+      secret,
+    ))
       descriptions.push({
         ...found,
         lastFencing: await lastFencing(session, found),

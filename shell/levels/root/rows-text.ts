@@ -81,7 +81,7 @@ export function servicesTable(rows: readonly Row<'services'>[], terminal: Termin
     state: shownState(row, holdsInColumn(row.holds)),
     holds: row.holds && summarisedHolds(holdsInColumn(row.holds)).join(','),
   }));
-  return rowsTable(['id', 'state', 'nodes', 'promoted', 'failures', 'holds'], compact, terminal);
+  return rowsTable(['id', 'state', 'nodes', 'promoted', 'failures', 'holds', 'unmonitored'], compact, terminal);
 }
 
 const withRole = (id: string, role: string | null): string => (role === null ? id : `${id}:${role}`);

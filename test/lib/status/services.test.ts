@@ -137,7 +137,7 @@ t.test('a terminal shows the activity as the state, and summarises routine bans,
   });
   const { run, output } = bench(t.testdir(), { cib, now: NOW, rows: 40, answers: [] });
   await run('get services a b c');
-  t.match(output(), /\na +moving .*\nc +running .* ban:n3\nb +running .* ban-promoted:3 nodes\n$/);
+  t.match(output(), /\na +moving .*\nc +running .* ban:n3 +c\nb +running .* ban-promoted:3 nodes +b\n$/);
 });
 
 t.test('an optional order does not choose the root of the tree', async (t) => {
@@ -163,7 +163,7 @@ t.test(
         now: NOW,
       });
       await run('get services a');
-      t.equal(output().trim().split('\t').at(-1), activity, `${history}`);
+      t.equal(output().trim().split('\t').at(-2), activity, `${history}`);
     }
   },
 );
@@ -188,7 +188,7 @@ t.test('nothing is recovering while fencing fails', async (t) => {
     now: NOW,
   });
   await run('get services a');
-  t.match(output(), /^a\tunreachable\t.*\t-\n$/);
+  t.match(output(), /^a\tunreachable\t.*\t-\ta\n$/);
 });
 
 t.test('a recovery in place lasts until the last member has started', async (t) => {
@@ -203,7 +203,7 @@ t.test('a recovery in place lasts until the last member has started', async (t) 
     now: NOW,
   });
   await run('get services g');
-  t.match(output(), /^g\tchanging\t.*\trecovering\n$/);
+  t.match(output(), /^g\tchanging\t.*\trecovering\ta,b\n$/);
 });
 
 t.test('a clone with two primaries is not moved, since either could be meant', async (t) => {

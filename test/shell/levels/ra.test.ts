@@ -127,7 +127,8 @@ t.test('metadata checks parameters and operations', async (t) => {
       undefined,
       ['r: specified timeout 5s for monitor is smaller than the advised 20s'],
     ],
-    ['', '20s', ['r: default timeout 20s for stop is smaller than the advised 30']],
+    ['', '20s', []],
+    ['', '5s', ['r: default timeout 5s for start is smaller than the advised 20s']],
     [ops('name="monitor" interval="0"'), undefined, ['r: interval in monitor should be larger than 0, advised is 10s']],
     [
       ops('name="monitor" interval="10"', 'name="monitor" interval="10s"'),

@@ -217,10 +217,7 @@ t.test('a new primitive gets the advised operations, if enabled', async (t) => {
   const [resource] = found(plain.saved(), 'primitive', { id: 'new' });
   t.same(
     [...(resource?.child('operations')?.elements('op') ?? [])].map((op) => op.flat.slice(0, 6)),
-    [
-      ['name', 'monitor', 'interval', '5s', 'timeout', '7s'],
-      ['name', 'stop', 'interval', '0s', 'timeout', '30s'],
-    ],
+    [['name', 'monitor', 'interval', '5s', 'timeout', '7s']],
   );
   const advised = clusterBench(directory, { env, options: { settings: [['core.has_ra_advised_op', 'yes']] } });
   t.ok(await advised.run('configure primitive new Thing params ip=1', 'configure clone cn new'), advised.output());

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { PLAIN } from './features.js';
 import { Run } from './run.js';
 import { ABANDONED_RESTARTS } from './scenarios/abandoned-restarts.js';
+import { ADVISED_TIMEOUTS } from './scenarios/advised-timeouts.js';
 import { AVAILABILITY } from './scenarios/availability.js';
 import { BUILT_IN } from './scenarios/built-in.js';
 import { BUNDLES } from './scenarios/bundles.js';
@@ -52,6 +53,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...OFFLINE_EDITS,
   ...SURVIVORS,
   ...UNCERTAIN_STOPS,
+  ...ADVISED_TIMEOUTS,
   ...TRIGGERS,
   ...NOTIFICATIONS,
   ...SPLITS,

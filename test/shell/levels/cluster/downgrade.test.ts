@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { installAgent } from '../cluster.js';
 import { nodes } from './nodes.js';
 
 /** A stopped node whose stored CIB has these properties, as `name=value`. */
@@ -10,7 +11,8 @@ function stored(t: Test, properties: string, resources = '') {
     <configuration><crm_config><cluster_property_set id="set">${pairs}</cluster_property_set></crm_config>
     <nodes/><resources>${resources}</resources><constraints/></configuration></cib>`;
   const directory = t.testdir({ cib: { 'cib.xml': original, 'cib.xml.sig': 'old' } });
-  const { step } = nodes(directory, { env: { METRONOME_DIR: directory } });
+  const { step } = nodes(directory, { env: { METRONOME_DIR: directory, PATH: process.env['PATH'] ?? '' } });
+  installAgent(directory);
   const read = (name = 'cib.xml'): string => readFileSync(join(directory, 'cib', name), 'utf8');
   return { step, original, read, files: () => readdirSync(join(directory, 'cib')).sort() };
 }
@@ -33,6 +35,14 @@ t.test('the CIB gets the schema, the feature set and the names of the release', 
     t.equal(read('cib.xml.metronome'), original);
     t.same(files(), ['cib.xml', 'cib.xml.metronome']);
   }
+});
+
+t.test('it names the resources that would lack the advised timeouts', async (t) => {
+  const { step } = stored(t, '', '<primitive id="db" class="ocf" provider="heartbeat" type="Thing"/>');
+  t.match(await step('cluster downgrade --dry-run 3.0'), {
+    ok: true,
+    said: /db: Pacemaker ignores .* op stop timeout=30s/,
+  });
 });
 
 t.test('a refusal changes nothing', async (t) => {

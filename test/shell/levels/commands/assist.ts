@@ -13,8 +13,8 @@ export const ASSIST_ROWS: LevelRows = {
         prints:
           'INFO: Template created: template-thing-1\nWARNING: Resources x,y violate uniqueness for parameter "ip": "1"\n',
         changes: [
-          '+ resources <primitive id="x" template="template-thing-1"><instance_attributes id="x-instance_attributes"><nvpair name="ip" value="1" id="x-instance_attributes-ip"/></instance_attributes><operations><op name="monitor" interval="10s" id="x-monitor-10s-advised"/><op name="monitor" interval="11s" role="Promoted" id="x-monitor-11s-advised"/><op name="stop" interval="0s" timeout="30s" id="x-stop-0s"/></operations></primitive>',
-          '+ resources <primitive id="y" template="template-thing-1"><instance_attributes id="y-instance_attributes"><nvpair name="ip" value="1" id="y-instance_attributes-ip"/></instance_attributes><operations><op name="monitor" interval="10s" id="y-monitor-10s-advised"/><op name="monitor" interval="11s" role="Promoted" id="y-monitor-11s-advised"/><op name="stop" interval="0s" timeout="30s" id="y-stop-0s"/></operations></primitive>',
+          '+ resources <primitive id="x" template="template-thing-1"><instance_attributes id="x-instance_attributes"><nvpair name="ip" value="1" id="x-instance_attributes-ip"/></instance_attributes><operations><op name="monitor" interval="10s" id="x-monitor-10s-advised"/><op name="monitor" interval="11s" role="Promoted" id="x-monitor-11s-advised"/></operations></primitive>',
+          '+ resources <primitive id="y" template="template-thing-1"><instance_attributes id="y-instance_attributes"><nvpair name="ip" value="1" id="y-instance_attributes-ip"/></instance_attributes><operations><op name="monitor" interval="10s" id="y-monitor-10s-advised"/><op name="monitor" interval="11s" role="Promoted" id="y-monitor-11s-advised"/></operations></primitive>',
           '+ resources <template id="template-thing-1" class="ocf" provider="heartbeat" type="Thing"/>',
         ],
         bench: { options: { force: true } },

@@ -19,7 +19,7 @@ export const OBJECT_ROWS: LevelRows = {
     ],
     primitive: [
       {
-        run: 'configure primitive x Thing params $id=vip-params ip=1',
+        run: 'configure primitive x Thing params $id=vip-params ip=1 op monitor interval=10s',
         fails: true,
         prints: /^ERROR: .*\[@id='vip-params'\]: the id vip-params is already used by \/cib\/.*\n$/,
       },
@@ -27,7 +27,7 @@ export const OBJECT_ROWS: LevelRows = {
         run: 'configure primitive new Thing params ip=1.2.3.4 op monitor interval=10s',
         prints: '',
         changes: [
-          '+ resources <primitive id="new" class="ocf" provider="heartbeat" type="Thing"><instance_attributes id="new-instance_attributes"><nvpair name="ip" value="1.2.3.4" id="new-instance_attributes-ip"/></instance_attributes><operations><op name="monitor" interval="10s" id="new-monitor-10s"/><op name="stop" interval="0s" timeout="30s" id="new-stop-0s"/></operations></primitive>',
+          '+ resources <primitive id="new" class="ocf" provider="heartbeat" type="Thing"><instance_attributes id="new-instance_attributes"><nvpair name="ip" value="1.2.3.4" id="new-instance_attributes-ip"/></instance_attributes><operations><op name="monitor" interval="10s" id="new-monitor-10s"/></operations></primitive>',
         ],
       },
       {

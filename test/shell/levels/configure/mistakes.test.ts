@@ -7,7 +7,11 @@ import { CLUSTER, clusterBench, installAgent } from '../cluster.js';
 
 const directory = t.testdir();
 installAgent(directory);
-const WITH_AGENTS = { options: { settings: [['path.cache', directory]] } } as const;
+const SETTINGS = [
+  ['path.cache', directory],
+  ['core.safe_operations', 'no'],
+] as const;
+const WITH_AGENTS = { options: { settings: SETTINGS } } as const;
 
 /** In `configure`, as at the prompt. */
 async function atPrompt(options: BenchOptions = {}) {

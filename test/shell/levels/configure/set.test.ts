@@ -203,8 +203,8 @@ t.test('show flat', async (t) => {
   const { run, output, session } = await configure(['primitive s Thing password=x ip="a \\"b"']);
   await run('show flat s');
   t.match(output(), /^s\.params\.password "\*{6}"\ns\.params\.ip "a \\"b"\n/m);
-  await run('primitive flat Thing', 'show flat');
-  t.equal(output(), 'primitive flat Thing\n', 'an object of that name');
+  await run('primitive flat Thing op monitor interval=5s', 'show flat');
+  t.equal(output(), 'primitive flat Thing \\\n\top monitor interval=5s\n', 'an object of that name');
   const json = clusterBench(directory, { options: { format: 'json' } });
   await json.run('configure show flat alpha');
   t.same(JSON.parse(json.stdout()).result, {

@@ -4,11 +4,11 @@ import { Exit } from '../../../../cib/cluster/history/operation.js';
 import type { ResourceAction } from '../../../../lib/clients/executor/executor.js';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { REMOTE } from '../configuration.js';
-import { cleanUp, parameter, refresh } from '../operator.js';
+import { cleanUp, parameter, refresh, targetRole } from '../operator.js';
 import type { Run } from '../run.js';
 import type { Site } from '../site.js';
 import { readStatus } from '../status.js';
-import { logOf, place, rolesOf, type Scenario } from './steps.js';
+import { apply, logOf, place, rolesOf, type Scenario } from './steps.js';
 
 const features = { hasExtra: true };
 /** Longer than `failure-timeout`. */
@@ -25,7 +25,8 @@ function answer(site: Site, exitOf: (node: string, action: ResourceAction) => nu
 const failProbes = (site: Site, home: string, exit: number, id = 'x'): void =>
   answer(
     site,
-    (node, { action, interval }) => (node === home && action === 'monitor' && !interval ? exit : undefined),
+    (node, { action, parameters }) =>
+      node === home && action === 'monitor' && !parameters['CRM_meta_interval'] ? exit : undefined,
     id,
   );
 
@@ -60,8 +61,7 @@ const blockedAfter = (exit: number, lose: (run: Run, home: Member) => void): Sce
     void cleanUp(site);
     await expectBlock(run, home.name);
     answer(site, () => undefined);
-    void cleanUp(site);
-    assert.match(await logOf(run, 20_000), /Result of monitor operation for x on \w+: OK/);
+    assert.match(await logOf(run, 30_000), /Result of monitor operation for x on \w+: OK/);
     assert.deepEqual(site.reality.places('x'), [home.name]);
   },
 });
@@ -120,7 +120,49 @@ const blockedByTypo = (...retries: ((run: Run, home: Member) => void)[]): Scenar
   },
 });
 
+/** @param meanwhile begins when the program is gone */
+const missingForAMoment = (meanwhile: (run: Run) => void, expected: RegExp): Scenario => ({
+  features,
+  async play(run) {
+    const { site } = run;
+    const home = await placeAwayFromDc(run);
+    answer(site, (node) => (node === home.name ? Exit.notInstalled : undefined));
+    meanwhile(run);
+    const log = await logOf(run, 25_000);
+    answer(site, () => undefined);
+    const all = `${log}\n${await logOf(run, OBSERVATION_MS)}`;
+    assert.match(all, expected);
+    assert.doesNotMatch(all, /Requesting fencing|Result of .*: Not installed/);
+    await apply(run, targetRole('x', 'Started'));
+  },
+});
+
+const keepsDependants = (isGrouped: boolean): Scenario => ({
+  features: { isGrouped },
+  async play(run) {
+    const { site } = run;
+    const [home = ''] = site.reality.places('a');
+    failProbes(site, home, Exit.notInstalled, 'a');
+    refresh(site, 'a');
+    await expectBlock(run, home, 'a');
+    assert.deepEqual(site.reality.places('b'), [home]);
+    await apply(run, targetRole('b', 'Stopped'));
+    await apply(run, targetRole('b', 'Started'));
+    assert.deepEqual(site.reality.places('b'), [], 'an operator stops it, and it does not start on a doubtful base');
+    answer(site, () => undefined);
+    await run.pass(30_000);
+    assert.deepEqual(site.reality.places('b'), [home]);
+  },
+});
+
 export const UNCERTAIN_STOPS: Readonly<Record<string, Scenario>> = {
+  'a monitor that reports "not installed" for 25 s is no failure': missingForAMoment(() => {}, /^\s*$/),
+  'a stop that reports "not installed" for 25 s is repeated': missingForAMoment(
+    ({ site }) => void site.change(site.dc, targetRole('x', 'Stopped')),
+    /Result of stop operation for x on \w+: OK/,
+  ),
+  'a blocked probe leaves the later members of its group running': keepsDependants(true),
+  'a blocked probe leaves its dependants running': keepsDependants(false),
   'a started resource is blocked if its probe reports "not installed"': blockedAfter(Exit.notInstalled, ({ site }) =>
     refresh(site, 'x'),
   ),

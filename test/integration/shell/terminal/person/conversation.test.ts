@@ -49,7 +49,7 @@ scene('pasted text is entered verbatim', async (t, person) => {
     [ENTER, CONFIGURE],
     [`show p1 p2${ENTER}`, /p2 Thing.*ip=2.*configure# $/s],
   );
-  t.match(terminal.shown, /^primitive p1 Thing \\\n +params ip="?\?"?$/m);
+  t.match(terminal.shown, /^primitive p1 Thing \\\n +params ip="?\?"? \\$/m);
 });
 
 scene('type-ahead goes to the next prompt', async (t, person) => {

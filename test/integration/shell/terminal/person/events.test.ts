@@ -58,11 +58,11 @@ for (const size of SIZES) {
 
     await terminal.dialogue(
       [`watch delete a${ENTER}`, /only reports\n.*# $/],
-      [`watch show a${ENTER}`, /q quits.*ip=3 .*30s$/s],
+      [`watch show a${ENTER}`, /q quits.*ip=3 .*Promoted$/s],
     );
     await other('configure set a.ip 7');
-    await terminal.shows(/q quits.*ip=7 .*30s$/s);
-    await terminal.dialogue(['q', /ip=7 .*30s\ncrm.*# $/s]);
+    await terminal.shows(/q quits.*ip=7 .*Promoted$/s);
+    await terminal.dialogue(['q', /ip=7 .*Promoted\ncrm.*# $/s]);
     t.equal(terminal.everything.match(/q quits/g)?.length, 1, 'it is redrawn in place');
     await terminal.dialogue(
       [`watch show | seq 99${ENTER}`, /\nlines 1-\d+ of 99 .*$/],

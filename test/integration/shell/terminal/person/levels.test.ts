@@ -33,7 +33,10 @@ for (const size of SIZES) {
       await outputOf(terminal, 'primitive x Thing params ip=1 sped'),
       'ERROR: x: parameter "sped" is not known (did you mean speed?)\nINFO: the line was not staged; `redo` stages it anyway',
     );
-    await terminal.dialogue([`${ESC}[A\u007fed=1${ENTER}`, /speed=1\n\[1 staged\] .*configure# $/]);
+    await terminal.dialogue([
+      `${ESC}[A\u007fed=1${ENTER}`,
+      /speed=1\nINFO: x: adding the advised [^[]*\n\[1 staged\] .*configure# $/,
+    ]);
     await terminal.dialogue([`undo${ENTER}`, /\ncrm.*configure# $/]);
     const block = `${ESC}[200~primitive y Thnig\ncommit\n${ESC}[201~`;
     await terminal.dialogue([block, /did you mean ocf:heartbeat:Thing\?.*1 pasted line was not run\ncrm.*# $/s]);
