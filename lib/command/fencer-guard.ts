@@ -1,40 +1,55 @@
 /** The requests to the fencer that need force, whichever command makes them. */
 
+import type { Node } from '../../cib/cluster/model/node.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { ClientEnvironment } from '../clients/cib/client.js';
 import { queryCib } from '../clients/cib/find.js';
 import type { Fencer } from '../clients/fencer/fencer.js';
 import { withClient } from '../clients/with-client.js';
+import type { Environment } from '../os/environment.js';
 import { systemClock } from '../os/time/clock.js';
 import { refuseWithCopy } from './live-notice.js';
+import { overridesIn } from './override.js';
+import { unknownIdText } from './suggest.js';
 
 const READ_TIMEOUT_MS = 5000;
 const USE_FORCE = 'nothing was changed (use --force to override)';
 
 /**
- * A confirmation must work without a CIB manager, so a node then does not count.
- * @throws CibError `EPERM` if the CIB manager is too slow, since the node may well be online
+ * A confirmation must work without a CIB manager, so there are then no nodes.
+ * @returns undefined if the CIB manager is too slow
  */
-async function isHealthyMember(env: ClientEnvironment, program: string, target: string): Promise<boolean> {
+async function liveNodes(env: ClientEnvironment, program: string): Promise<readonly Node[] | undefined> {
   const { openLive } = await import('../clients/cib/live.js');
   const { unpack } = await import('../../cib/cluster/unpack.js');
   const { withTimeLimit } = await import('../clients/abort.js');
-  const read = () => withClient(openLive(env, program, { command: program }), queryCib);
-  const cib = await withTimeLimit(READ_TIMEOUT_MS, read).catch((error: unknown) => {
-    if (!(error instanceof CibError && error.code === 'ETIME')) return ignoreCibError(error);
-    throw new CibError('EPERM', `cannot check that ${target} is down: the CIB manager does not answer; ${USE_FORCE}`);
-  });
-  const nodes = cib ? unpack(cib, { now: systemClock.now(), noCounts: true }).nodes : [];
-  return nodes.some(({ name, online, unclean }) => name.toLowerCase() === target.toLowerCase() && online && !unclean);
+  const read = async () => {
+    const cib = await withClient(openLive(env, program, { command: program }), queryCib);
+    return unpack(cib, { now: systemClock.now(), noCounts: true }).nodes;
+  };
+  return withTimeLimit(READ_TIMEOUT_MS, read).catch((error: unknown) =>
+    error instanceof CibError && error.code === 'ETIME' ? undefined : (ignoreCibError(error) ?? []),
+  );
 }
 
-/** @throws CibError `EPERM` if the node that is to be confirmed as down is online */
-export async function refuseOnline(env: ClientEnvironment, program: string, target: string): Promise<void> {
-  if (await isHealthyMember(env, program, target))
+/**
+ * The confirmation of a mistyped name would leave the lost node unconfirmed.
+ * @throws CibError if the node that is to be confirmed as down is online, may be, or is unknown
+ */
+export async function checkConfirmation(env: Environment, program: string, target: string, isForced: boolean) {
+  if (overridesIn(env).includes('second-copy')) return;
+  const nodes = await liveNodes(env, program);
+  const node = nodes?.find(({ id, name }) => id === target || name.toLowerCase() === target.toLowerCase());
+  if (node?.online && !node.unclean)
     throw new CibError(
       'EPERM',
-      `cannot confirm that ${target} is down: it is online, so its resources would run twice; ${USE_FORCE}`,
+      `cannot confirm that ${target} is down: it is online, so its resources would run twice; nothing was changed (--override second-copy accepts this)`,
     );
+  if (isForced || node || nodes?.length === 0) return;
+  if (!nodes)
+    throw new CibError('EPERM', `cannot check that ${target} is down: the CIB manager does not answer; ${USE_FORCE}`);
+  const known = nodes.map(({ name }) => name);
+  throw new CibError('ENXIO', `${unknownIdText(['node'], target, known)}; ${USE_FORCE}`);
 }
 
 /** Its `fence` and `confirm` throw CibError `EPERM` for a request that is probably a mistake. */
@@ -49,7 +64,6 @@ export function guardedFencer(fencer: Fencer, env: ClientEnvironment, program: s
     },
     async confirm(target) {
       await refuseCopy(target);
-      await refuseOnline(env, program, target);
       return fencer.confirm(target);
     },
   };

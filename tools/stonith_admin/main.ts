@@ -1,4 +1,4 @@
-import { CibError, ignoreCibError } from '../../cib/result/error.js';
+import { CibError } from '../../cib/result/error.js';
 import { Element, Text } from '../../cib/xml/element.js';
 import { types } from '../../lib/agents/list.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
@@ -85,7 +85,6 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
       default: {
         const isId = name === 'last' && args.has('as-node-id');
         const nodeName = isId ? await nameOfNodeId(args.value('last') ?? '', context) : undefined;
-        if (name === 'confirm' && !args.has('force')) await requireNode(args.value('confirm') ?? '', context);
         let fencer: Fencer;
         try {
           fencer = await context.fencer(args.value('tag'), args.has('force'));
@@ -93,6 +92,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
           if (!(error instanceof CibError)) throw error;
           return unreachable(name, args);
         }
+        if (name === 'confirm') await checkTarget(args, context, fencer);
         const timeoutMs = Math.min((timeout || DEFAULT_TIMEOUT_S) * 1000, MAX_FENCER_TIMEOUT_MS);
         const outcome = await runFencerCommand(fencer, name, {
           args,
@@ -171,18 +171,10 @@ const listXml = (devices: readonly string[]): Element =>
     devices.map((device) => new Element('item', { name: 'device' }, [new Text(device)])),
   );
 
-/** The confirmation of a mistyped name would leave the lost node unconfirmed. Without the CIB, the fencer decides. */
-async function requireNode(name: string, context: Context): Promise<void> {
-  const { findElements } = await import('../../lib/clients/cib/find.js');
-  const { unknownIdText } = await import('../../lib/command/suggest.js');
-  const xpath = '/cib/configuration/nodes/node | /cib/status/node_state';
-  const entries = await context
-    .cib()
-    .then((client) => findElements(client, xpath, true))
-    .catch(ignoreCibError);
-  const known = entries?.flatMap((entry) => entry.get('uname') ?? []) ?? [];
-  const isMeant = (entry: Element): boolean =>
-    entry.id === name || entry.get('uname')?.toLowerCase() === name.toLowerCase();
-  if (known.length > 0 && !entries?.some(isMeant))
-    throw new CibError('ENXIO', `${unknownIdText(['node'], name, known)}; nothing was confirmed`);
+async function checkTarget(args: Args<keyof typeof OPTIONS>, { env, program }: Context, fencer: Fencer): Promise<void> {
+  const { checkConfirmation } = await import('../../lib/command/fencer-guard.js');
+  await checkConfirmation(env, program, args.value('confirm') ?? '', args.has('force')).catch((error: unknown) => {
+    fencer.close();
+    throw error;
+  });
 }

@@ -1,3 +1,4 @@
+import { overrideOption } from '../../lib/command/override.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 
 const DEFINITION = { group: 'definition' } as const;
@@ -89,7 +90,8 @@ export const OPTIONS = {
     check: checkInteger,
     ...ADDITIONAL,
   }),
-  force: flag('Confirm a node that is online or unknown, or fence while CIB_shadow or CIB_file is set', ADDITIONAL),
+  override: overrideOption(ADDITIONAL.group),
+  force: flag('Confirm a node that is unknown, or fence while CIB_shadow or CIB_file is set', ADDITIONAL),
   'as-node-id': flag('Interpret the node as a Corosync node ID (with --last)', { short: 'n', ...ADDITIONAL }),
   tolerance: value('SECONDS', 'Skip fencing if the same action succeeded within this time', ADDITIONAL),
 } as const;

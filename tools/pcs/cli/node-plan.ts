@@ -1,6 +1,6 @@
 /** The plan of a command that stops or fences nodes. */
 
-import { refuseOnline } from '../../../lib/command/fencer-guard.js';
+import { checkConfirmation } from '../../../lib/command/fencer-guard.js';
 import {
   impactText,
   type NodeCommand,
@@ -21,8 +21,8 @@ async function planOf({ world }: PcsContext, command: NodeCommand): Promise<Node
 }
 
 export async function dryRunOnNodes(context: PcsContext, command: NodeCommand): Promise<PcsResult> {
-  if (command.kind === 'confirm' && !isForcedBeyondYes(context))
-    for (const node of command.nodes) await refuseOnline(context.world.env, 'pcs', node);
+  if (command.kind === 'confirm')
+    for (const node of command.nodes) await checkConfirmation(context.env, 'pcs', node, isForcedBeyondYes(context));
   const { impact } = await planOf(context, command);
   return { text: () => [impactText(impact).trimEnd()] };
 }

@@ -79,14 +79,10 @@ export const confirm: PcsCommand = {
       context,
       `If node '${node}' is not powered off or it does have access to shared resources, data corruption and/or cluster failure may occur`,
     );
-    const hint =
-      context.has('force') && !context.has('yes') ? ' (overriding a check needs both --yes and --force)' : '';
-    await stonithAdmin(
-      context,
-      ['-C', node],
-      `unable to confirm fencing of node '${node}'${hint}\n`,
-      isForcedBeyondYes(context),
-    );
+    const problem = `unable to confirm fencing of node '${node}'\n`;
+    await stonithAdmin(context, ['-C', node], problem, isForcedBeyondYes(context)).catch((error: unknown) => {
+      throw error instanceof Refused ? new Refused(error.message.replace('--force', 'both --yes and --force')) : error;
+    });
     return { text: () => [`Node: ${node} confirmed fenced`] };
   },
 };

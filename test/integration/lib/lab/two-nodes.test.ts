@@ -25,9 +25,11 @@ t.test('a lab of two nodes', async (t) => {
   await check(SITE, 0);
   await check('crm configure delete power-elsewhere', 1, /no fence device has a target/);
 
-  await check('stonith_admin --confirm node2', 1, /node2 is down: it is online.*--force/);
+  await check('stonith_admin --confirm node2 --force', 1, /node2 is down: it is online.*--override second-copy/);
+  await check('stonith_admin --confirm nod2', 105, /unknown node 'nod2' \(did you mean node2/);
   await check('pcs stonith confirm node2 --yes', 1, /it is online/);
-  await check('pcs stonith confirm node2 --force', 1, /both --yes and --force.*it is online/s);
+  await check('pcs stonith confirm node2 --yes --force', 1, /it is online/);
+  await check('pcs stonith confirm nod2 --force', 1, /unknown node.*both --yes and --force/s);
   await check('crm cib new draft', 0);
   await check('CIB_shadow=draft stonith_admin --reboot node2', 1, /shadow copy draft is in use.*--force/);
   await check('CIB_shadow=draft pcs stonith fence node2', 1, /shadow copy draft is in use.*--force/);

@@ -23,11 +23,13 @@ t.test('the dry runs of crm and pcs agree, and change nothing', async (t) => {
   for (const line of ['cluster stop', 'node fence']
     .map((verb) => `crm ${verb} node3 --dry-run`)
     .concat(
-      ['cluster stop', 'stonith fence', 'stonith confirm --yes --force'].map((verb) => `pcs ${verb} node3 --dry-run`),
+      ['cluster stop', 'stonith fence', 'stonith confirm --override second-copy'].map(
+        (verb) => `pcs ${verb} node3 --dry-run`,
+      ),
     ))
     t.match(await sh(line), { status: 0, output: /Lasting outage: ledger\n.*Move +web from node3 to node2/s }, line);
   for (const flag of ['', '--yes', '--force'])
-    t.match(await sh(`pcs stonith confirm node3 --dry-run ${flag}`), { status: 1, output: /it is online.*--force/ });
+    t.match(await sh(`pcs stonith confirm node3 --dry-run ${flag}`), { status: 1, output: /it is online.*--override/ });
   t.match(await sh('crm --dry-run cluster stop node2 node3'), { output: /node1 will have no quorum/ });
   t.match(await sh('crm --dry-run node clearstate node3'), { status: 0, output: /Dry run: nothing was changed/ });
   t.match(await sh('crm -o json --dry-run cluster stop node3'), { output: /"outages": \[\s*"ledger"/ });
