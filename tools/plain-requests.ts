@@ -44,6 +44,7 @@ export async function isPlain(request: Request): Promise<boolean> {
 async function hasInvalidValue(input: Element): Promise<boolean> {
   const pairs = [...input.walk()].filter((each) => each.name === 'nvpair' && each.has('value'));
   if (pairs.length === 0) return false;
+  if (pairs.some((pair) => pair.get('value')?.includes('***'))) return true;
   const { correction, optionsIn } = await import('../lib/command/option-values.js');
   return pairs.some((pair) => {
     const name = pair.get('name') ?? '';

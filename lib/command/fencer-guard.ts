@@ -48,23 +48,20 @@ export async function checkConfirmation(env: Environment, program: string, targe
   if (isForced || node || nodes?.length === 0) return;
   if (!nodes)
     throw new CibError('EPERM', `cannot check that ${target} is down: the CIB manager does not answer; ${USE_FORCE}`);
+  if ((await import('../corosync/listed.js')).isInCorosync(target, env)) return;
   const known = nodes.map(({ name }) => name);
   throw new CibError('ENXIO', `${unknownIdText(['node'], target, known)}; ${USE_FORCE}`);
 }
 
-/** Its `fence` and `confirm` throw CibError `EPERM` for a request that is probably a mistake. */
-export function guardedFencer(fencer: Fencer, env: ClientEnvironment, program: string): Fencer {
-  const refuseCopy = (target: string): Promise<void> =>
-    refuseWithCopy(env, program, `act on the live node ${target}`, '--force');
-  return {
-    ...fencer,
-    async fence(request) {
-      await refuseCopy(request.target);
-      return fencer.fence(request);
-    },
-    async confirm(target) {
-      await refuseCopy(target);
-      return fencer.confirm(target);
-    },
-  };
-}
+/** @throws CibError `EPERM` if the user works on a copy of the CIB */
+export const refuseOnCopy = (env: ClientEnvironment, program: string, target: string): Promise<void> =>
+  refuseWithCopy(env, program, `act on the live node ${target}`, '--force');
+
+/** Its `fence` throws CibError `EPERM` for a request that is probably a mistake. */
+export const guardedFencer = (fencer: Fencer, env: ClientEnvironment, program: string): Fencer => ({
+  ...fencer,
+  async fence(request) {
+    await refuseOnCopy(env, program, request.target);
+    return fencer.fence(request);
+  },
+});

@@ -14,8 +14,10 @@ export function checkLeftRunning(
   leaving: readonly string[],
   env: Environment,
 ): string | undefined {
-  for (const { name, running, unclean } of nodes.filter((node) => leaving.includes(node.name))) {
+  for (const { name, running, unclean, online, expectedUp } of nodes.filter((node) => leaving.includes(node.name))) {
     const isUnfenced = unclean && options.fencingEnabled;
+    // Without fencing, a lost node counts as down.
+    if (!online && expectedUp && !options.fencingEnabled) continue;
     const left = running.filter(({ managed, fenceDevice }) => !fenceDevice && (isUnfenced || !managed));
     if (left.length === 0) continue;
     const risk = `could start a second time (${left.map(({ id }) => `${id} on ${name}`).join(', ')})`;

@@ -33,6 +33,7 @@ const MANAGING = [
   'crm_resource --resource db --meta --delete-parameter is-managed --force',
   "cibadmin --delete-all --force --xpath //nvpair[@name='is-managed']",
 ];
+const NO_FENCING = 'crm -F configure property fencing-enabled=false';
 const ERASING = [
   'crm -F resource refresh db n2',
   'crm -F node delete n2',
@@ -49,7 +50,8 @@ for (const [lines, code, state] of [
   [ERASING, 'second-copy', {}],
   [ERASING, 'second-copy', { fencing: false }],
   [ERASING, 'second-copy', { isLost: true }],
-  [['crm -F configure property fencing-enabled=false'], 'second-copy', { isLost: true, managed: true }],
+  [[NO_FENCING, 'crm -F resource meta db set requires quorum'], 'second-copy', { isLost: true, managed: true }],
+  [[NO_FENCING], 'second-copy', { isLost: true }],
 ] as const)
   t.test(`only its override accepts ${code}: ${JSON.stringify(state)}`, async (t) => {
     for (const line of lines) {
@@ -111,10 +113,17 @@ t.test('a remote node counts as absent with the host of its connection', async (
     '<rsc_location id="a" rsc="far" node="n2" score="10"/><rsc_location id="b" rsc="db" node="far" score="INFINITY"/>';
   const cluster = new SteppedCluster(t.testdir(), onlineCib({ resources, constraints }));
   t.ok(cluster.running.has('db@far'));
+  cluster.root.child('status')?.child('node_state', 'far')?.set('remote_node', 'true').set('in_ccm', 'true');
+  await cluster.run('crm resource unmanage db');
+  t.match(await cluster.run('crm -F configure delete far'), { status: 1, output: /on far, which is online: manage/ });
+  await cluster.run('crm resource manage db');
   await cluster.run('crm node maintenance n2');
   const state = cluster.root.child('status')?.child('node_state', 'n2');
   state?.set('in_ccm', 'false').set('crmd', 'offline').set('join', 'down').set('expected', 'down');
-  t.match(await cluster.run('crm -F configure rename db db2'), { status: 1, output: /second copy of db.* on far/ });
+  t.match(await cluster.run('crm -F configure rename db db2'), {
+    status: 1,
+    output: /second copy of db.* on far.*--confirm n2/,
+  });
 });
 
 t.test('a manual start or promotion needs the override', async (t) => {

@@ -30,6 +30,7 @@ const CASES: readonly (readonly [boolean, Request['operation'], Omit<Request, 'o
   [false, 'delete', { xpath: '//primitive[utilization]' }],
   [false, 'delete', { xpath: '//utilization/..' }],
   [false, 'patch', {}, patch("/cib/configuration/resources/primitive[@id='node']")],
+  [false, 'modify', { section: 'nodes' }, '<nvpair id="p" name="password" value="******"/>'],
   [false, 'erase', {}],
 ];
 

@@ -85,6 +85,7 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
       default: {
         const isId = name === 'last' && args.has('as-node-id');
         const nodeName = isId ? await nameOfNodeId(args.value('last') ?? '', context) : undefined;
+        if (name === 'confirm') await checkTarget(args, context);
         let fencer: Fencer;
         try {
           fencer = await context.fencer(args.value('tag'), args.has('force'));
@@ -92,7 +93,6 @@ export const stonithAdmin = command<Value, typeof OPTIONS>({
           if (!(error instanceof CibError)) throw error;
           return unreachable(name, args);
         }
-        if (name === 'confirm') await checkTarget(args, context, fencer);
         const timeoutMs = Math.min((timeout || DEFAULT_TIMEOUT_S) * 1000, MAX_FENCER_TIMEOUT_MS);
         const outcome = await runFencerCommand(fencer, name, {
           args,
@@ -171,10 +171,9 @@ const listXml = (devices: readonly string[]): Element =>
     devices.map((device) => new Element('item', { name: 'device' }, [new Text(device)])),
   );
 
-async function checkTarget(args: Args<keyof typeof OPTIONS>, { env, program }: Context, fencer: Fencer): Promise<void> {
-  const { checkConfirmation } = await import('../../lib/command/fencer-guard.js');
-  await checkConfirmation(env, program, args.value('confirm') ?? '', args.has('force')).catch((error: unknown) => {
-    fencer.close();
-    throw error;
-  });
+async function checkTarget(args: Args<keyof typeof OPTIONS>, { env, program }: Context): Promise<void> {
+  const { checkConfirmation, refuseOnCopy } = await import('../../lib/command/fencer-guard.js');
+  const target = args.value('confirm') ?? '';
+  if (!args.has('force')) await refuseOnCopy(env, program, target);
+  await checkConfirmation(env, program, target, args.has('force'));
 }

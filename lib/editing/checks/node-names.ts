@@ -2,10 +2,7 @@
 import { namesOf } from '../../../cib/references/names.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { editDistance } from '../../command/suggest.js';
-import { parseLeniently, valuesAt } from '../../corosync/document.js';
-import type { Environment } from '../../os/environment.js';
-import { readIfReadable } from '../../os/fs/read.js';
-import { nodeFile } from '../../os/lab.js';
+import { isInCorosync } from '../../corosync/listed.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import { type CheckFinding, didYouMean, findingOn } from './finding.js';
 import type { ObjectScope } from './scope.js';
@@ -14,12 +11,6 @@ const withoutDigits = (name: string): string => name.toLowerCase().replace(/\d+/
 
 const isNear = (name: string, node: string): boolean =>
   editDistance(name.toLowerCase(), node.toLowerCase()) <= (node.length < 14 ? 1 : 2);
-
-function isInCorosync(name: string, env: Environment): boolean {
-  const root = parseLeniently(readIfReadable(nodeFile(env, '/etc/corosync/corosync.conf')));
-  const names = ['name', 'ring0_addr'].flatMap((key) => valuesAt(root, `nodelist.node.${key}`));
-  return names.some((each) => each.toLowerCase() === name.toLowerCase());
-}
 
 /**
  * @param listed the names beside it. One of them is not what it was meant to be.

@@ -110,7 +110,8 @@ export async function checkResourcesStop(
   if (leaving.length === 0) return;
   const { cib } = await currentCib(engine, await nodesRunning(engine, sources, 'pacemaker'));
   const { now, env, gateEnv = env } = engine.context;
-  const warning = cib && checkLeftRunning(unpack(cib.clone(), { now: now().getTime() }), leaving, gateEnv);
+  const warning =
+    cib && checkLeftRunning(unpack(cib.clone(), { now: now().getTime(), allHistories: true }), leaving, gateEnv);
   if (warning) engine.warn(warning);
 }
 

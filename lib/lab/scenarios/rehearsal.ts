@@ -87,7 +87,12 @@ export class Rehearsal implements Scope {
    */
   async run(program: string, ...words: readonly string[]): Promise<void> {
     const [file, ...args] = commandFor(program);
-    const env = { ...this.lab.layout.environment(this.dc, this.lab.env), [NODE_MARK]: this.store.directory };
+    const env = {
+      ...this.lab.layout.environment(this.dc, this.lab.env),
+      [NODE_MARK]: this.store.directory,
+      // A scenario may rehearse a mistake.
+      CIB_override: 'second-copy,fences-node,move-banned',
+    };
     const end = await startProgram(file, [...args, ...words], {
       env,
       timeout: COMMAND_TIMEOUT_MS,

@@ -15,7 +15,17 @@ import type { Element } from '../../../../cib/xml/element.js';
 import { excessOf } from '../../../services/excess.js';
 import { type CheckFinding, finding } from '../finding.js';
 import { type Play, play } from './play.js';
-import { idOf, instancesOf, isPresent, isSameRecord, recordOf, strandedIn, wasStopped, wayOutOf } from './record.js';
+import {
+  idOf,
+  instancesOf,
+  isPresent,
+  isSameRecord,
+  mayBeUp,
+  recordOf,
+  strandedIn,
+  wasStopped,
+  wayOutOf,
+} from './record.js';
 
 /** Whole CIBs in the latest schema. */
 export interface Sides {
@@ -35,9 +45,10 @@ export async function playedHarms(
 ): Promise<CheckFinding[]> {
   const record = memoized((cib: Element) => recordOf(cib, now));
   const stranded = strandedIn(record(before));
-  const kept = stranded.length > 0 ? instancesOf(record(written)) : [];
-  const erased = stranded.filter((each) => !isPresent(each.place) && !kept.some((other) => isSameRecord(each, other)));
+  const erased = erasedBy(record(before), () => record(written));
   if (erased.length > 0) return secondCopies(erased, (ids) => `this would erase the record that ${ids} may still run`);
+  const dropped = stranded.filter(({ place }) => !isPresent(place) && !mayBeUp(place, record(after)));
+  if (dropped.length > 0) return secondCopies(dropped, endOfProtection);
 
   const played = memoized((cib: Element) => play(cib, now, stranded.length === 0));
   const found = tryOrUndefined(() => {
@@ -52,12 +63,31 @@ export async function playedHarms(
   if (found?.length) return found;
   const exposed = stranded.filter((each) => losesProtection(each, record(after)));
   if (exposed.length === 0 || (found && !(await isPartial()))) return [];
-  return secondCopies(exposed, (ids) => `this would end the protection of ${ids}, which may still run`);
+  return secondCopies(exposed, endOfProtection);
+}
+
+const endOfProtection = (ids: string): string => `this would end the protection of ${ids}, which may still run`;
+
+/** The cluster forgets a remote node with its connection, and does not stop what is unmanaged there. */
+function erasedBy(before: Cluster, after: () => Cluster): Instance[] {
+  const absent = strandedIn(before).filter(({ place }) => !isPresent(place));
+  const unmanaged = instancesOf(before).filter(({ place, primitive }) => place.kind === 'remote' && !primitive.managed);
+  const isKnown = ({ place }: Instance): boolean =>
+    place.kind !== 'remote' || place.remote?.removed || findNode(after(), place.name)?.remote?.removed === false;
+  const kept = absent.length > 0 ? instancesOf(after()) : [];
+  return [
+    ...absent.filter((each) => !kept.some((other) => isSameRecord(each, other))),
+    ...[...absent, ...unmanaged].filter((each) => !isKnown(each)),
+  ];
 }
 
 function secondCopies(instances: readonly Instance[], problem: (ids: string) => string): CheckFinding[] {
   return [...groupBy(instances, ({ place }) => place)].map(([node, same]) => {
-    const text = `${problem(firstOf([...new Set(same.map(idOf))], MAX_LISTED))} on ${node.name}, ${wayOutOf(node)}`;
+    const text = `${problem(firstOf([...new Set(same.map(idOf))], MAX_LISTED))} on ${node.name}, ${wayOutOf(
+      node,
+      undefined,
+      same.some(({ state }) => state !== 'active'),
+    )}`;
     return { ...finding('second-copy', text), serious: true, word: node.name };
   });
 }
@@ -86,11 +116,10 @@ function isDoubled(instance: Instance, { first, fencings, steps, end }: Play, be
   const earlier = agentsIn(before);
   const later = agentsIn(first.cib);
   const isRemoved = earlier.has(id) && !later.has(id);
-  const isSettled = steps.some(
-    (step) =>
-      step.node.name === node && /^(?:stop|monitor)$/.test(step.task) && printableId(step.primitive) === idOf(instance),
-  );
-  if (fencings.has(node) || (isSettled && !isRemoved)) return false;
+  const isSettled = steps
+    .filter(({ action, task }) => !action.pseudo && (task === 'stop' || task === 'monitor'))
+    .some((step) => step.node.name === node && printableId(step.primitive) === idOf(instance));
+  if (isSettled && !isRemoved) return false;
   // XML does not show a rename, so any new resource of the same agent may be the removed one. It counts on the same node
   // too, because what has blocked the instance may drive it elsewhere.
   const isSuccessor = (other: string): boolean =>
@@ -99,7 +128,9 @@ function isDoubled(instance: Instance, { first, fencings, steps, end }: Play, be
     const other = withoutInstance(idOf(each));
     return other === id ? each.place.name !== node : isSuccessor(other);
   });
-  return excessOf([instance, ...others]).includes(instance);
+  // A start that does not wait for the fencing also happens if that fails.
+  const unfenced = others.filter(({ primitive }) => !fencings.has(node) || !primitive.requires.endsWith('fencing'));
+  return excessOf([instance, ...unfenced]).includes(instance);
 }
 
 /** The rule for a change that cannot be played. A lost node may always be fenced. */

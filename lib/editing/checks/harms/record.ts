@@ -43,11 +43,12 @@ export const strandedIn = (record: Cluster): Instance[] =>
   );
 
 /** The state of a node that has a stranded instance or would be fenced, and the safe way out. */
-export function wayOutOf(node: Node, cause?: string): string {
+export function wayOutOf(node: Node, cause?: string, hasFailed = true): string {
   const state = (text: string): string => `which ${text}${cause === undefined ? '' : ` (${cause})`}`;
   const confirmation = `power it off and only then run \`stonith_admin --confirm ${node.name}\``;
-  if (node.online && !isPresent(node))
-    return `${state('has its connection on an absent node')}: start the cluster there first, or ${confirmation}`;
+  const host = node.online && !isPresent(node) ? node.remote?.activeNodes[0] : undefined;
+  if (host) return `whose connection is on ${host.name}, ${wayOutOf(host, cause)}`;
+  if (node.online && !hasFailed) return `${state('is online')}: manage the resource first`;
   if (node.online) return `${state('is online')}: repair what has failed there, and run \`crm resource cleanup\` first`;
   if (!wasStopped(node)) return `${state('is UNCLEAN')}: fence it, or ${confirmation}`;
   const start = node.kind === 'cluster' ? 'the cluster on it' : 'its connection';
