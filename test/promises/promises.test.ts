@@ -1,4 +1,5 @@
 /** The law of the five promises. See docs/design/promises.md. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
@@ -7,6 +8,7 @@ import { scaled } from '../harness/scale.js';
 import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
 import { EACH_PROMISE, EVERYTHING, exercisedBy } from './exercised.js';
 import { DIFFERENCES } from './known/differences.js';
+import { earlier, witness } from './known/entry.js';
 import { explanationOf } from './known/explanation.js';
 import { OPEN_FAULTS } from './known/open-faults.js';
 import { judge } from './law.js';
@@ -28,6 +30,14 @@ const seeds = [
   ...Array.from({ length: Math.floor(count / SEEDS_PER_STACK_RUN) }, (_, at) => firstOnStack + at * STACK_STRIDE),
 ];
 
+/** Most drawn cases of these intents are harmful, and so refused. */
+const HARMLESS = ['pcs', 'tool'].flatMap((route) => [
+  witness({ kind: 'start by hand', target: 'db' }, route, { circumstances: [earlier({ kind: 'stop', target: 'db' })] }),
+  witness({ kind: 'remove node', node: 'node1' }, route === 'pcs' ? 'crm command' : route, {
+    circumstances: [{ kind: 'stopped node', node: 'node1' }],
+  }),
+]);
+
 t.test('every change keeps the five promises', { timeout: 0 }, async (t) => {
   const exercised = new Set<string>();
   for (const seed of seeds) {
@@ -38,6 +48,11 @@ t.test('every change keeps the five promises', { timeout: 0 }, async (t) => {
     for (const each of exercisedBy(judgement)) exercised.add(each);
   }
   if (count < COVERING_SEEDS) return;
+  for (const given of HARMLESS) {
+    const judgement = await judge(given);
+    t.equal(judgement.run?.status, 0, `${given.change[0]?.kind} by ${given.way.route}`);
+    for (const each of exercisedBy(judgement)) exercised.add(each);
+  }
   const isWhole = count >= (FIRST_SEED === 1 ? SEEDS : 10 * SEEDS);
   const missing = (isWhole ? EVERYTHING : EACH_PROMISE).filter((each) => !exercised.has(each));
   t.same(missing, [], 'the cases exercise all that they should');
@@ -45,8 +60,8 @@ t.test('every change keeps the five promises', { timeout: 0 }, async (t) => {
 
 if (!IS_QUICK)
   t.test('each known violation still occurs', { timeout: 0 }, async (t) => {
-    for (const { name, witness } of [...DIFFERENCES, ...OPEN_FAULTS]) {
-      const explanations = (await judge(witness)).violations.map(explanationOf);
+    for (const { name, witness: given } of [...DIFFERENCES, ...OPEN_FAULTS]) {
+      const explanations = (await judge(given)).violations.map(explanationOf);
       t.ok(explanations.includes(name) && !explanations.includes(undefined), name, { explanations });
     }
   });
