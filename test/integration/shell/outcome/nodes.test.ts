@@ -103,7 +103,9 @@ t.test('a node that has left services running must rejoin before its maintenance
   t.match(output, /must rejoin/);
   t.notMatch(output, /node ready/);
   await restore();
-  t.match(await sh('crm --dry-run node ready node3; crm -w node ready node3'), { status: 0, output: /not monitored/ });
+  const ready = await sh('crm --dry-run node ready node3; crm -w node ready node3');
+  t.match(ready, { status: 0, output: /Nothing will be started, stopped or moved/ });
+  t.notMatch(ready.output, /refresh/, 'the cluster probes by itself');
 });
 
 t.test('a fencing is judged by its plan', async (t) => {
