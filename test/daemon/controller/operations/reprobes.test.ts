@@ -27,6 +27,8 @@ function probeRedefined(exits: Readonly<Record<string, number>>) {
   const run = (action: GraphAction): void => {
     const effects = [...operations.step({ kind: 'asked', action, key: `1:${call}:${action.expected}:term` })];
     for (const effect of effects) {
+      if (effect.kind === 'describe')
+        effects.push(...operations.step({ kind: 'described', agent: effect.agent, metadata: undefined }));
       if (effect.kind !== 'execute') continue;
       const request = effect.action;
       const exitStatus = request.action === 'start' ? 0 : (exits[request.parameters['port'] ?? ''] ?? 7);
