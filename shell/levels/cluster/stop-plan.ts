@@ -5,7 +5,7 @@ import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { ownNameIn } from '../../../lib/clients/node/own-name.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import type { NodeCommand, NodePlan } from '../../../lib/editing/impact.js';
-import { blockedShutdown } from '../../../lib/hosts/blocked-shutdown.js';
+import { checkShutdown } from '../../../lib/hosts/blocked-shutdown.js';
 import { configurationText } from '../../../lib/hosts/corosync/file.js';
 import type { QuorumRisk } from '../../../lib/hosts/quorum.js';
 import { refuseUnlessForced } from '../../../lib/hosts/refusal.js';
@@ -54,10 +54,10 @@ export async function reviewStop(
   command: NodeCommand,
   risk: QuorumRisk | undefined,
 ): Promise<NodePlan | undefined> {
-  const isNeeded = command.nodes.length > 0 && (!isForced || isDryRun || session.options.follow);
-  const plan = isNeeded ? await nodePlan(session, command) : undefined;
-  const blocked = plan?.present && blockedShutdown(plan.present, plan.nodes);
-  if (blocked) refuseUnlessForced({ isForced, warn }, blocked.problem, blocked.remedy);
+  const found = command.nodes.length > 0 ? await nodePlan(session, command) : undefined;
+  const blocked = found?.present && checkShutdown(found.present, found.nodes, session.gateEnv, isForced);
+  if (blocked) warn(blocked);
+  const plan = !isForced || isDryRun || session.options.follow ? found : undefined;
   const outages = plan?.impact.outages;
   const loss = plan?.lastingLoss ?? risk?.text;
   // A node whose Corosync hangs must be able to stop, unless the CIB shows that its vote is needed.

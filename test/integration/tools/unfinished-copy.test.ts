@@ -24,7 +24,7 @@ const EXCLUSIVE = '<rsc_location id="l" rsc="web2" node="n1" score="1" resource-
 
 t.test('a request that gets an unfinished copy probed or stopped needs --force', async (t) => {
   const before = await show();
-  const refused = { code: 1, stderr: /\w+2 is an unfinished copy.*--force/ };
+  const refused = { code: 1, stderr: /\w+2 is an unfinished copy.*--(?:force|override copy-unfinished)/ };
   t.match(await invoke(cibadmin, ['-C', '-o', 'constraints', '-X', EXCLUSIVE], { env }), refused);
   t.match(await invoke(crmResource, '-r db2 --meta -p is-managed -v true'.split(' '), { env }), refused);
   t.equal(await show(), before);

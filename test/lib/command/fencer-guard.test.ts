@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
-import { refuseOnline } from '../../../lib/command/fencer-guard.js';
+import { checkConfirmation } from '../../../lib/command/fencer-guard.js';
 import { systemClock } from '../../../lib/os/time/clock.js';
 
 t.test('a confirmation needs force while the CIB manager hangs', async (t) => {
@@ -20,7 +20,7 @@ t.test('a confirmation needs force while the CIB manager hangs', async (t) => {
   });
   // Every time limit ends at once.
   Object.assign(systemClock, { after: (_: number, callback: () => void) => after(0, callback) });
-  await t.rejects(refuseOnline({ PCMK_cib_socket }, 'test', 'n1'), {
+  await t.rejects(checkConfirmation({ PCMK_cib_socket }, 'test', 'n1', false), {
     code: 'EPERM',
     message: /does not answer.*--force/,
   });

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { blockedShutdown } from '../../../lib/hosts/blocked-shutdown.js';
+import { checkShutdown } from '../../../lib/hosts/blocked-shutdown.js';
 import { stallOf } from '../../../lib/scheduler/graph/stall.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
 import { meta, primitive } from '../../harness/cib.js';
@@ -53,7 +53,9 @@ for (const [name, incident, expected] of [
   });
 
 t.test('only the shutdown of its node cannot finish', async (t) => {
-  t.match(blockedShutdown(blind({}), ['n1', 'n2'])?.problem, /^Cannot stop n1, .* the blocked db there/);
-  t.equal(blockedShutdown(blind({}), ['n2']), undefined);
-  t.equal(blockedShutdown(blind({ options: { 'maintenance-mode': 'true' } }), ['n1']), undefined);
+  t.throws(() => checkShutdown(blind({}), ['n1', 'n2'], {}, false), /^Cannot stop n1, .* the blocked db there/);
+  t.throws(() => checkShutdown(blind({}), ['n1'], {}, true), /--override fences-node/);
+  t.match(checkShutdown(blind({}), ['n1'], { CIB_override: 'fences-node' }, false), /then be fenced/);
+  t.equal(checkShutdown(blind({}), ['n2'], {}, false), undefined);
+  t.equal(checkShutdown(blind({ options: { 'maintenance-mode': 'true' } }), ['n1'], {}, false), undefined);
 });

@@ -8,12 +8,10 @@ import {
   outageWarnings,
   planOnLiveNodes,
 } from '../../../lib/editing/impact.js';
-import { blockedShutdown } from '../../../lib/hosts/blocked-shutdown.js';
-import { USE_FORCE } from '../../../lib/pcsd/report-text.js';
+import { checkShutdown } from '../../../lib/hosts/blocked-shutdown.js';
 import type { PcsResult } from './command.js';
 import { isForcedBeyondYes } from './confirm.js';
 import type { PcsContext } from './context.js';
-import { Refused } from './errors.js';
 
 async function planOf({ world }: PcsContext, command: NodeCommand): Promise<NodePlan> {
   const { openCib } = await import('../../../lib/clients/cib/open.js');
@@ -27,11 +25,11 @@ export async function dryRunOnNodes(context: PcsContext, command: NodeCommand): 
   return { text: () => [impactText(impact).trimEnd()] };
 }
 
-/** @throws Refused if a node's shutdown cannot finish */
+/** @throws CibError if a node's shutdown cannot finish */
 export async function reviewStop(context: PcsContext, command: NodeCommand): Promise<void> {
   const { present, nodes, impact } = await planOf(context, command);
-  const blocked = present && blockedShutdown(present, nodes);
-  if (blocked) throw new Refused(`${blocked.problem}: ${blocked.remedy}, or ${USE_FORCE}`);
-  if (!context.has('all') && !context.has('dry-run'))
+  const blocked = present && checkShutdown(present, nodes, context.env, context.has('force'));
+  if (blocked) context.reports.warning(blocked);
+  if (!context.has('force') && !context.has('all') && !context.has('dry-run'))
     for (const text of outageWarnings(impact)) context.reports.warning(text);
 }
