@@ -1,4 +1,5 @@
 /** Leads the requests of the low-level tools through the gate. See docs/design/transaction.md. */
+
 import type { Request } from '../cib/operations/request.js';
 import { isChange } from '../cib/operations/table.js';
 import { CibError, ignoreCibError } from '../cib/result/error.js';
@@ -9,6 +10,7 @@ import { withCall } from '../lib/clients/cib/forced.js';
 import { isAtStake } from '../lib/clients/cib/stake.js';
 import type { Context } from '../lib/command/context.js';
 import type { Verification, WriterKind } from '../lib/editing/checks.js';
+import { UsageError } from '../lib/os/arguments/parse.js';
 import { isPlain } from './plain-requests.js';
 
 export interface GateOptions {
@@ -22,6 +24,13 @@ export interface GateOptions {
 
 /** The cluster waits for an agent or a handler of DRBD, so they must never wait for the cluster. */
 export const isAgent = ({ env }: Context): boolean => Boolean(env['OCF_RESOURCE_INSTANCE'] || env['DRBD_RESOURCE']);
+
+/** The tools would report the gate's error as a bug. */
+async function checkOverridesOf(context: Context): Promise<void> {
+  if (!context.env['CIB_override'] || isAgent(context)) return;
+  const problem = (await import('../lib/editing/checks.js')).overrideProblem(context.env);
+  if (problem !== undefined) throw new UsageError(problem);
+}
 
 async function writerOf(client: CibClient, request: Request, context: Context): Promise<WriterKind> {
   if (client.backend !== 'live') return 'file';
@@ -61,6 +70,7 @@ function warnOf({ violations, findings }: Verification, writer: WriterKind, cont
 
 async function send(client: CibClient, request: Request, context: Context, options: GateOptions): Promise<Reply> {
   if (!isChange(request.operation)) return client.call(request);
+  await checkOverridesOf(context);
   const writer = await writerOf(client, request, context);
   const isVerified =
     writer === 'push' ||
@@ -112,6 +122,9 @@ async function gatedAttributes(context: Context): Promise<Attributes> {
 
 export const gated = (context: Context, options: GateOptions): Context => ({
   ...context,
-  cib: async () => gatedClient(await context.cib(), context, options),
+  async cib() {
+    await checkOverridesOf(context);
+    return gatedClient(await context.cib(), context, options);
+  },
   attributes: () => gatedAttributes(context),
 });

@@ -9,7 +9,7 @@ export { type CheckFinding, type Culprit, finding, withHint } from './checks/fin
 export { acceptanceOf, refuseHarms, refuseManualHarms } from './checks/harms/refuse.js';
 export { heuristicsWarnings, mayFenceNothing } from './checks/heuristics.js';
 export { schemaDiagnosis } from './checks/placed.js';
-export { blocks, isHarm, isOverridden, standing, type WriterKind } from './checks/policy.js';
+export { blocks, isHarm, isOverridden, overrideProblem, standing, type WriterKind } from './checks/policy.js';
 export { withoutRepeats } from './checks/repeated.js';
 export { retiredOptions } from './checks/retired.js';
 export { FAILED_VALIDATION, verifyCib } from './checks/scheduler.js';

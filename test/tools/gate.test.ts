@@ -73,7 +73,12 @@ for (const [lines, code, state] of [
 
 t.test('CIB_override does the same, and a mistyped code is an error', async (t) => {
   const cluster = await leftRunning(t, { fencing: false });
-  t.match(await cluster.run('crm resource manage db --override second-cpy'), { status: 1, output: /second-copy\?/ });
+  for (const line of MANAGING)
+    t.match(
+      await cluster.run(`${line} --override second-cpy`),
+      { status: /^(?:1|64)$/, output: /second-copy\?/ },
+      line,
+    );
   t.match(await cluster.run(MANAGING[4] ?? '', { env: { CIB_override: 'move-banned, second-copy' } }), { status: 0 });
   cluster.finish();
   t.ok(cluster.running.has('db@n1'));

@@ -56,7 +56,9 @@ function* quorumWaits(cluster: Cluster, program: string): IterableIterator<Wait>
   if (quorate || options.noQuorumPolicy === 'ignore') return;
   const missing = nodes.filter(({ kind, online }) => kind === 'cluster' && !online).map(({ name }) => name);
   const unblock = unblockRemedy(cluster, program);
-  const start = `${startText(missing, program)}${unblock ? `. Or ${unblock}` : ''}`;
+  const votes = nodes.filter(({ kind, online }) => kind === 'cluster' && online).length;
+  const alone = `power them off and only then run: pcs quorum expected-votes ${votes}`;
+  const start = `${startText(missing, program)}. Or ${unblock ?? alone}`;
   yield {
     kind: 'quorum',
     subject: 'quorum',

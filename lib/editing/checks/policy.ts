@@ -58,11 +58,15 @@ export interface GatePolicy {
 
 export const isOverridden = (code: FindingCode, env: Environment): boolean => overridesIn(env).includes(code);
 
+export function overrideProblem(env: Environment): string | undefined {
+  const unknown = overridesIn(env).find((code) => !Object.hasOwn(CODES, code));
+  return unknown && `--override: ${unknownIdText(['finding'], unknown, Object.keys(CODES))}`;
+}
+
 /** @throws CibError `EINVAL` if an override names no finding */
 export function checkOverrides(env: Environment): void {
-  const unknown = overridesIn(env).find((code) => !Object.hasOwn(CODES, code));
-  if (unknown !== undefined)
-    throw new CibError('EINVAL', `--override: ${unknownIdText(['finding'], unknown, Object.keys(CODES))}`);
+  const problem = overrideProblem(env);
+  if (problem !== undefined) throw new CibError('EINVAL', problem);
 }
 
 /** Whether a finding refuses a change that is not forced. */

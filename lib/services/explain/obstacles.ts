@@ -1,10 +1,12 @@
 import { blocksOf } from '../../../cib/cluster/blocks.js';
 import { canFence } from '../../../cib/cluster/fence.js';
+import { isProbeEntry, mayBeActive } from '../../../cib/cluster/history/operation.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { cloneOf, primitivesIn, printableId, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Clone, Primitive, Resource } from '../../../cib/cluster/model/resource.js';
 import { Role, roleName } from '../../../cib/cluster/model/role.js';
+import { operationsOn } from '../../../cib/cluster/placement/instances.js';
 import { missingTickets } from '../../../cib/cluster/placement/services.js';
 import { lacksQuorum } from '../../../cib/cluster/quorum.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
@@ -171,7 +173,9 @@ function blockedText(primitive: Primitive): string {
   if (activeNodes.length > 1 && multipleActive === 'block')
     return `${id} is active on several nodes and blocked (multiple-active=block)`;
   const failure = blockingFailureText(primitive);
-  return `${id} is blocked${failed ? ' after a failure' : ''}: no recovery until it is cleaned up${failure ? `. ${failure}` : ''}`;
+  const entries = activeNodes.flatMap((node) => operationsOn(primitive, node));
+  const isBlind = entries.some((entry) => mayBeActive(entry) && isProbeEntry(entry));
+  return `${id} is blocked${failed ? ' after a failure' : ''}: no recovery until ${isBlind ? 'a probe works' : 'it is cleaned up'}${failure ? `. ${failure}` : ''}`;
 }
 
 function* startObstacles(primitive: Primitive): IterableIterator<Obstacle> {

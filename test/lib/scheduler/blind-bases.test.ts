@@ -35,6 +35,11 @@ for (const [name, incident, expected] of [
   ['an operator stops a dependant', { resources: group(meta('ip', { 'target-role': 'Stopped' })) }, ALL],
   ['an operator stops the resource', { resources: group('', meta('db', { 'target-role': 'Stopped' })) }, ALL],
   ['its node is in standby', { attributes: { n1: { standby: 'on' } } }, ALL],
+  [
+    'the prerequisite of its group stops',
+    { constraints: '<rsc_order id="o" first="far" then="g"/>', attributes: { n2: { standby: 'on' } } },
+    ['start far', 'stop app', 'stop far', 'stop ip'],
+  ],
   ['quorum is lost', { quorum: false }, ALL],
   [
     'a ticket of one dependant is lost',
@@ -52,10 +57,29 @@ for (const [name, incident, expected] of [
     t.ok(cluster.resourcesById.get('ip')?.managed, 'a dependant is not reported as unmanaged');
   });
 
-t.test('only the shutdown of its node cannot finish', async (t) => {
-  t.throws(() => checkShutdown(blind({}), ['n1', 'n2'], {}, false), /^Cannot stop n1, .* the blocked db there/);
-  t.throws(() => checkShutdown(blind({}), ['n1'], {}, true), /--override fences-node/);
-  t.match(checkShutdown(blind({}), ['n1'], { CIB_override: 'fences-node' }, false), /then be fenced/);
+t.test('an operator demotes a dependant', async (t) => {
+  const roles = { promotable: 'true', 'target-role': 'Unpromoted' };
+  const { graph } = blind({
+    resources: `${primitive('db')}<clone id="p">${meta('p', roles)}${primitive('s')}</clone>`,
+    constraints: '<rsc_order id="o" first="db" then="p"/>',
+    active: { db: 'n1', s: 'n2 promoted' },
+  });
+  t.ok(graph?.synapses.some(({ action }) => action.task === 'demote' && !action.pseudo));
+});
+
+t.test('only the shutdown of its node, or of that of its prerequisite, cannot finish', async (t) => {
+  const base = {
+    constraints: '<rsc_order id="o" first="far" then="db"/>',
+    resources: primitive('db') + primitive('far'),
+  };
+  const fencing = { options: { 'fencing-enabled': 'true' } };
+  t.throws(
+    () => checkShutdown(blind({ ...base, active: { db: 'n1', far: 'n2' } }), ['n2'], {}, false),
+    /^Cannot stop n2/,
+  );
+  t.throws(() => checkShutdown(blind({}), ['n1', 'n2'], {}, false), /^Cannot stop n1, .* the blocked db\./);
+  t.throws(() => checkShutdown(blind(fencing), ['n1'], {}, true), /--override fences-node/);
+  t.match(checkShutdown(blind(fencing), ['n1'], { CIB_override: 'fences-node' }, false), /then be fenced/);
   t.equal(checkShutdown(blind({}), ['n2'], {}, false), undefined);
   t.equal(checkShutdown(blind({ options: { 'maintenance-mode': 'true' } }), ['n1'], {}, false), undefined);
 });

@@ -26,10 +26,10 @@ export async function dryRunOnNodes(context: PcsContext, command: NodeCommand): 
 }
 
 /** @throws CibError if a node's shutdown cannot finish */
-export async function reviewStop(context: PcsContext, command: NodeCommand): Promise<void> {
+export async function reviewStop(context: PcsContext, command: NodeCommand, hasPlan: boolean): Promise<void> {
   const { present, nodes, impact } = await planOf(context, command);
   const blocked = present && checkShutdown(present, nodes, context.env, context.has('force'));
   if (blocked) context.reports.warning(blocked);
-  if (!context.has('force') && !context.has('all') && !context.has('dry-run'))
+  if (hasPlan && !context.has('force') && !context.has('all') && !context.has('dry-run'))
     for (const text of outageWarnings(impact)) context.reports.warning(text);
 }

@@ -156,7 +156,7 @@ export async function stop(words: readonly string[], context: PcsContext): Promi
   } as const;
   // The plan is that of a node which also loses its vote.
   const hasPlan = only.length !== 1;
-  if (hasPlan) await reviewStop(context, command);
+  if (hasPlan || only[0] === 'pacemaker') await reviewStop(context, command, hasPlan);
   const unreachable: Unreachable = new Map();
   await changeHosts(context, 'stop', targets, (engine) =>
     (only.length > 0 ? only : COMPONENTS).flatMap((component) => [

@@ -25,9 +25,10 @@ export function manualHarms(primitive: Primitive, node: string, action: string):
   if (!excess.includes(own) || !other) return [];
   const { place } = other;
   const [state, remedy] = isPromoted && other.isPromoted ? ['be promoted', 'demote'] : ['run', 'stop'];
-  const wayOut = isPresent(place)
-    ? `: ${remedy} it there first, and after doing that by hand run \`crm resource refresh ${id}\``
-    : `, ${wayOutOf(place)}`;
+  const step = other.primitive.managed
+    ? `run \`crm resource ${remedy} ${id}\` first`
+    : `${remedy} it there by hand first, and then run \`crm resource refresh ${id}\``;
+  const wayOut = isPresent(place) ? `: ${step}` : `, ${wayOutOf(place)}`;
   const text = `this would ${action} a second copy of ${id}, which may still ${state} on ${place.name}${wayOut}`;
   return [{ ...finding('second-copy', text), serious: true, object: id, word: place.name }];
 }
