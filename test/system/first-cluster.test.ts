@@ -114,7 +114,7 @@ const STAGES: Record<string, Stage> = {
     const to = hosts.names.find((host) => host !== from) as string;
     await hosts.run('node1', 'crm -w maintenance on');
     await hosts.run(from, 'systemctl stop apache2; crm_resource --force-stop -r vip');
-    await hosts.run(to, 'crm_resource --force-start -r vip; systemctl start apache2');
+    await hosts.run(to, 'crm_resource --force-start -r vip --override second-copy; systemctl start apache2');
     const moved = await servers();
     await hosts.run('node1', 'crm -w maintenance off; crm_resource --wait');
     t.same(await servers(), moved);

@@ -52,7 +52,7 @@ export function dependantsToKeep(cluster: Cluster, { synapses }: Graph): string[
     [...withInputs(synapses, [...causes])].flatMap((each) => (interrupts(each) ? each.resource : [])),
   );
   const relationsOf = relationsIn(dependencyGraph(cluster));
-  // The group of a blocked resource orders nothing before the stop of its prerequisite.
+  // Keeping these would also drop the order by which the stop of their prerequisite waits for the blocked resource.
   const released = new Set(
     [...causes].flatMap(({ resource }) => (resource ? idsOf(resource) : [])).flatMap((id) => relationsOf(id).stopsWith),
   );

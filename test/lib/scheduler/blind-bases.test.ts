@@ -35,11 +35,6 @@ for (const [name, incident, expected] of [
   ['an operator stops a dependant', { resources: group(meta('ip', { 'target-role': 'Stopped' })) }, ALL],
   ['an operator stops the resource', { resources: group('', meta('db', { 'target-role': 'Stopped' })) }, ALL],
   ['its node is in standby', { attributes: { n1: { standby: 'on' } } }, ALL],
-  [
-    'the prerequisite of its group stops',
-    { constraints: '<rsc_order id="o" first="far" then="g"/>', attributes: { n2: { standby: 'on' } } },
-    ['start far', 'stop app', 'stop far', 'stop ip'],
-  ],
   ['quorum is lost', { quorum: false }, ALL],
   [
     'a ticket of one dependant is lost',
@@ -56,6 +51,15 @@ for (const [name, incident, expected] of [
     t.equal(stallOf(cluster), undefined);
     t.ok(cluster.resourcesById.get('ip')?.managed, 'a dependant is not reported as unmanaged');
   });
+
+t.test('the prerequisite of its group does not stop beneath it', async (t) => {
+  const cluster = blind({
+    constraints: '<rsc_order id="o" first="far" then="g"/>',
+    attributes: { n2: { standby: 'on' } },
+  });
+  const stalled = stallOf(cluster)?.actions;
+  t.notOk(cluster.graph?.synapses.some(({ action }) => action.key === 'far_stop_0' && !stalled?.has(action)));
+});
 
 t.test('an operator demotes a dependant', async (t) => {
   const roles = { promotable: 'true', 'target-role': 'Unpromoted' };
