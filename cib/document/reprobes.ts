@@ -14,15 +14,23 @@ export interface Unmanaged {
   readonly node?: string | undefined;
 }
 
+/** A resource whose failure on a node dates from before it became unmanaged there. */
+export interface EarlierFailure {
+  readonly resource: string;
+  readonly node: string;
+  readonly exit: number;
+}
+
 export interface ReprobeRecord {
   /** Incremented when anything becomes managed again. Only a probe of the present round counts. */
   readonly round: number;
   readonly unmanaged: readonly Unmanaged[];
+  readonly failed: readonly EarlierFailure[];
   /** The names of the nodes that have yet to probe, by resource. */
   readonly due: ReadonlyMap<string, readonly string[]>;
 }
 
-export const NO_REPROBES: ReprobeRecord = { round: 0, unmanaged: [], due: new Map() };
+export const NO_REPROBES: ReprobeRecord = { round: 0, unmanaged: [], failed: [], due: new Map() };
 
 /** @param parent a status section or a transition graph */
 export function reprobesIn(parent: Element | undefined): ReprobeRecord | undefined {
@@ -31,16 +39,25 @@ export function reprobesIn(parent: Element | undefined): ReprobeRecord | undefin
   return {
     round: int(record.get('round'), 0),
     unmanaged: record.elements('unmanaged').map((each) => ({ resource: each.get('resource'), node: each.get('node') })),
+    failed: record
+      .elements('failed')
+      .map((each) => ({
+        resource: each.get('resource') ?? '',
+        node: each.get('node') ?? '',
+        exit: int(each.get('exit'), 0),
+      })),
     due: new Map(
       record.elements('due').map((each) => [each.get('resource') ?? '', each.get('nodes')?.split(' ') ?? []]),
     ),
   };
 }
 
-export function reprobesXml({ round, unmanaged, due }: ReprobeRecord): Element {
+export function reprobesXml({ round, unmanaged, failed, due }: ReprobeRecord): Element {
   const record = new Element(REPROBES, { round: String(round) });
   for (const { resource, node } of unmanaged)
     record.append(new Element('unmanaged', { ...(resource && { resource }), ...(node && { node }) }));
+  for (const { resource, node, exit } of failed)
+    record.append(new Element('failed', { resource, node, exit: String(exit) }));
   for (const [resource, nodes] of due) record.append(new Element('due', { resource, nodes: nodes.join(' ') }));
   return record;
 }
@@ -57,6 +74,10 @@ export interface Reprobe {
   readonly recorded?: number | undefined;
   /** The result replaces the history even if it fits, as after a failure that no recovery has followed. */
   readonly mustReplace?: boolean | undefined;
+  /** An earlier failure blocks the resource there, so the history stays whatever the result is. */
+  readonly isBlocked?: boolean | undefined;
+  /** The exit status of a failure that `on-fail` ignores. The history stays after this result, or any error. */
+  readonly ignored?: number | undefined;
   /** The resource is active there with another agent or other parameters than the configuration has. */
   readonly isRedefined?: boolean | undefined;
   /** It runs a guest node, which would count as lost without this history. */

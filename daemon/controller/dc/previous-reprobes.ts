@@ -21,6 +21,7 @@ export class PreviousReprobes {
     const reprobe = reprobeIn(action);
     if (reprobe?.recorded === undefined || !this.ids.has(nodes.byName(action.router ?? reprobe.node)?.id))
       return action;
-    return reprobe.isRedefined || reprobe.hasGuest ? undefined : { ...action, task: 'delete' };
+    const { isRedefined, hasGuest, isBlocked, ignored } = reprobe;
+    return isRedefined || hasGuest || isBlocked || ignored !== undefined ? undefined : { ...action, task: 'delete' };
   }
 }

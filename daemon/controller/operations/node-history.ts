@@ -163,10 +163,15 @@ export class NodeHistory {
     else this.eraseFormerRole(resource, history);
   }
 
+  /** Whether the CIB has a history of the resource. */
+  isRecorded(resource: string): boolean {
+    return (this.resources.get(resource)?.entries.size ?? 0) > 0 || this.kind === 'inherited';
+  }
+
   /** Whether the CIB has a history of the resource that a successful probe need not replace. */
   isConclusive(resource: string): boolean {
     const entries = [...(this.resources.get(resource)?.entries.values() ?? [])];
-    return entries.length > 0 ? !hasOpenFailure(entries) : this.kind === 'inherited';
+    return this.isRecorded(resource) && !hasOpenFailure(entries);
   }
 
   /** Begins a new history with a probe. The erasure comes first, so no calculation sees both. */

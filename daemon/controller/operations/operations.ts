@@ -20,7 +20,7 @@ import type { OperationResult } from './entry.js';
 import { FailedStartStops } from './failed-start-stops.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
 import { changesState, NodeHistory, type NodeKind } from './node-history.js';
-import { confirms, RedefinedProbes, reprobeIn } from './reprobes.js';
+import { confirms, keepsFailure, RedefinedProbes, reprobeIn } from './reprobes.js';
 import { logResult } from './result-log.js';
 
 const CONTAINER_AGENTS = new Set(['ocf:heartbeat:docker', 'ocf:heartbeat:podman']);
@@ -243,9 +243,11 @@ export class NodeOperations {
 
   private endReprobe(result: ActionResult, reprobe: Reprobe): void {
     const { resource, agent, action, userData: key } = result.request;
+    const keepsHistory = keepsFailure(reprobe, result)
+      ? this.history.isRecorded(resource)
+      : confirms(reprobe, result) && this.history.isConclusive(resource);
     // The answer is the status that the DC expects of every probe.
-    if (confirms(reprobe, result) && this.history.isConclusive(resource))
-      this.effects.push({ kind: 'answer', answer: { key, exitStatus: Exit.notRunning } });
+    if (keepsHistory) this.effects.push({ kind: 'answer', answer: { key, exitStatus: Exit.notRunning } });
     else this.history.replace(result, this.metadata.traitsFor(agent, action));
   }
 

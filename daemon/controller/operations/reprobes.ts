@@ -1,5 +1,5 @@
 /** A node's side of the probe of a resource that has become managed again. See docs/design/reprobes.md. */
-import { Exit, effectiveExit } from '../../../cib/cluster/history/operation.js';
+import { Exit, effectiveExit, PROBE_RESULTS } from '../../../cib/cluster/history/operation.js';
 import { REPROBE, type Reprobe, readReprobe } from '../../../cib/document/reprobes.js';
 import type { ActionResult, ResourceAction } from '../../../lib/clients/executor/executor.js';
 import type { NextStep } from './failed-start-stops.js';
@@ -14,6 +14,17 @@ const findsStopped = ({ status, exitStatus }: ActionResult): boolean =>
 /** Whether the result is the state that the scheduler has read from the history. */
 export const confirms = ({ recorded, mustReplace }: Reprobe, { status, exitStatus }: ActionResult): boolean =>
   !mustReplace && status === 'done' && effectiveExit(exitStatus) === recorded;
+
+/** Whether the history must stay, because a failed first probe would get a recovery that `on-fail` rules out. */
+export function keepsFailure(
+  { isBlocked, ignored }: Reprobe,
+  { status, exitStatus, mayBeActive }: ActionResult,
+): boolean {
+  if (isBlocked) return true;
+  if (ignored === undefined) return false;
+  const exit = effectiveExit(exitStatus);
+  return exit === ignored || !(mayBeActive || (status === 'done' && PROBE_RESULTS.has(exit)));
+}
 
 interface Attempt {
   readonly configured: ResourceAction;

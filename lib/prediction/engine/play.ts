@@ -142,9 +142,9 @@ function perform(world: World, origin: Cluster, action: Action, played: PlayedTr
   played.operations.push({ ...operation, action, fault });
   if (fault?.exit)
     world.assumptions.add(`${fault.resource} fails on ${node.name} with status ${fault.exit} again, as it did before`);
-  const { recorded, mustReplace } = reprobeOf(action) ?? {};
+  const { recorded, mustReplace, isBlocked } = reprobeOf(action) ?? {};
   if (!fault && recorded !== undefined) {
-    const result = playReprobe(world, operation, recorded, mustReplace);
+    const result = isBlocked ? 'done' : playReprobe(world, operation, recorded, mustReplace);
     if (result !== 'done') played.hasNewState = true;
     return result;
   }

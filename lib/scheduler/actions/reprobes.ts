@@ -1,14 +1,26 @@
 /** Decides what is probed because it has become managed again, and what the DC is to record. See docs/design/reprobes.md. */
 import { Exit } from '../../../cib/cluster/history/operation.js';
-import { canChangeByHand, hasOpenFailure, reprobeRecordOf } from '../../../cib/cluster/history/outdated.js';
+import {
+  canChangeByHand,
+  hasOpenFailure,
+  lastingFailure,
+  policyOf,
+  reprobeRecordOf,
+} from '../../../cib/cluster/history/outdated.js';
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
+import {
+  configuredOperations,
+  isRecurringMonitor,
+  type OperationConfig,
+} from '../../../cib/cluster/operations/config.js';
 import { operationsOn } from '../../../cib/cluster/placement/instances.js';
 import {
+  type EarlierFailure,
   isEmptyRecord,
   NO_REPROBES,
   REPROBE,
@@ -24,6 +36,7 @@ import { PREVIOUS_DC_BUILD } from '../../os/previous-release.js';
 interface Reprobes {
   readonly round: number;
   readonly unmanaged: readonly Unmanaged[];
+  readonly failed: readonly EarlierFailure[];
   /** Nodes by resource. */
   readonly due: ReadonlyMap<string, ReadonlySet<Node>>;
   /** The `pairKey` of those that `resource-discovery` allows. */
@@ -52,6 +65,19 @@ function unmanagedIn(cluster: Cluster, primitives: readonly Resource[]): Map<str
   return new Map(all.map((each) => [pairKey(each), each]));
 }
 
+/** A failure is listed as its resource becomes unmanaged, and stays listed while it lasts. */
+function earlierFailures({ nodes }: Cluster, primitives: readonly Resource[]): EarlierFailure[] {
+  const failures = new Map<string, EarlierFailure>();
+  for (const primitive of primitives)
+    for (const node of nodes) {
+      const lasting = lastingFailure(primitive, node, operationsOn(primitive, node));
+      if (!lasting) continue;
+      const failure = { resource: printableId(primitive), node: node.name, exit: lasting.exit };
+      failures.set(pairKey(failure), failure);
+    }
+  return [...failures.values()];
+}
+
 /** Compares what is unmanaged with the DC's record. Runs before the probes are scheduled. */
 export function findReprobes(cluster: Cluster): void {
   const primitives = primitivesOf(cluster).filter(canChangeByHand);
@@ -68,7 +94,8 @@ export function findReprobes(cluster: Cluster): void {
     due.set(id, new Set(cluster.nodes.filter(isDue)));
   }
   const round = record.round + Number(released.length > 0);
-  known.set(cluster, { round, unmanaged: [...unmanaged.values()], due, allowed: new Set() });
+  const failed = earlierFailures(cluster, primitives);
+  known.set(cluster, { round, unmanaged: [...unmanaged.values()], failed, due, allowed: new Set() });
 }
 
 export const isReprobeDue = (primitive: Resource, node: Node): boolean =>
@@ -90,6 +117,26 @@ function recordedExit({ activeNodes, role }: Resource, node: Node): number {
   return role === Role.promoted ? Exit.runningPromoted : Exit.ok;
 }
 
+function ignoresMonitorFailures(primitive: Resource, node: Node): boolean {
+  const monitors = configuredOperations(primitive).filter(isRecurringMonitor);
+  const isIgnored = ({ intervalMs }: OperationConfig): boolean =>
+    policyOf(primitive, node, 'monitor', intervalMs) === 'ignore';
+  return monitors.length > 0 && monitors.every(isIgnored);
+}
+
+/** What the probe's result does to a failure in the history. */
+function failureHandling(primitive: Resource, node: Node): Pick<Reprobe, 'mustReplace' | 'isBlocked' | 'ignored'> {
+  const { blocked, managed, activeNodes } = primitive;
+  const entries = operationsOn(primitive, node);
+  const failure = lastingFailure(primitive, node, entries);
+  // The history may be wrong, so it stays only if nothing acts on it.
+  if (failure?.policy === 'block' && (blocked || !managed)) return { isBlocked: true };
+  if (failure?.policy === 'ignore' && (activeNodes.includes(node) || !managed)) return { ignored: failure.exit };
+  // An ignored failure may persist after its entry has expired.
+  const ignoresErrors = activeNodes.includes(node) && ignoresMonitorFailures(primitive, node);
+  return { mustReplace: hasOpenFailure(entries) || undefined, ignored: ignoresErrors ? Exit.error : undefined };
+}
+
 export function markReprobe(probe: Action, primitive: Resource, node: Node): void {
   const { cluster, probed, activeNodes, parameterChange, startPending, contained } = primitive;
   const isActive = activeNodes.includes(node);
@@ -98,7 +145,7 @@ export function markReprobe(probe: Action, primitive: Resource, node: Node): voi
     resource: printableId(primitive),
     node: node.name,
     recorded: probed.has(node) ? recordedExit(primitive, node) : undefined,
-    mustReplace: hasOpenFailure(operationsOn(primitive, node)) || undefined,
+    ...failureHandling(primitive, node),
     isRedefined: (isActive && (parameterChange !== undefined || startPending)) || undefined,
     hasGuest: (isActive && contained.some(({ isRemoteConnection }) => isRemoteConnection)) || undefined,
   };
@@ -115,7 +162,7 @@ export const reprobeOf = ({ meta }: Action): Reprobe | undefined => readReprobe(
 export function decideReprobes(cluster: Cluster): ReprobeRecord | undefined {
   const reprobes = known.get(cluster);
   if (!reprobes) return undefined;
-  const { round, unmanaged, allowed } = reprobes;
+  const { round, unmanaged, failed, allowed } = reprobes;
   // A lost node can return with its history.
   const mayReturn = ({ online, unclean, name }: Node): boolean =>
     (!online || unclean) && (cluster.history.get(name)?.size ?? 0) > 0;
@@ -123,6 +170,6 @@ export function decideReprobes(cluster: Cluster): ReprobeRecord | undefined {
   for (const [resource, nodes] of reprobes.due)
     for (const node of nodes)
       if (allowed.has(pairKey({ resource, node: node.name })) || mayReturn(node)) addTo(due, resource, node.name);
-  const record = { round, unmanaged, due };
+  const record = { round, unmanaged, failed, due };
   return isEmptyRecord(record) && reprobeRecordOf(cluster) === NO_REPROBES ? undefined : record;
 }

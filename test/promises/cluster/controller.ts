@@ -142,7 +142,8 @@ export class Controller {
     const record = reprobe && reprobesIn(status.element);
     if (reprobe && record) setReprobes(status.element, withoutReprobes(record, [reprobe]));
     if (reprobe?.recorded === undefined) return false;
-    if (exit === reprobe.recorded && !reprobe.mustReplace && status.history(node, primitive.id)) return true;
+    const isKept = reprobe.isBlocked || exit === reprobe.ignored || (exit === reprobe.recorded && !reprobe.mustReplace);
+    if (isKept && status.history(node, primitive.id)) return true;
     this.cancelMonitors(undefined, (other) => other.node === node && other.primitive.id === primitive.id);
     status.history(node, primitive.id)?.remove();
     this.isAborted = true;

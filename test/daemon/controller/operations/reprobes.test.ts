@@ -62,14 +62,18 @@ t.test('a resource whose restart is due is probed with the parameters that start
   t.equal(probeRedefined({ 1: 1 }), 'monitor 1, digest 1, stop 1', 'failed');
 });
 
-t.test('a node of the previous release is refreshed, unless that would hide a restart or a guest', async (t) => {
-  const previous = new PreviousReprobes();
-  const nodes = { byName: () => ({ id: 1 }) } as unknown as ClusterNodes;
-  const sent = (reprobe: Partial<Reprobe>) => previous.adapt(actionOf('monitor', '1', reprobe), nodes)?.task;
-  const all = () =>
-    [{}, { recorded: 0 }, { recorded: 0, isRedefined: true }, { recorded: 0, hasGuest: true }].map(sent);
-  previous.synced(1, { kind: 'synced', term: 't', round: 1 });
-  t.same(all(), ['monitor', 'delete', undefined, undefined]);
-  previous.synced(1, { kind: 'synced', term: 't', round: 2, reprobes: true });
-  t.same(all(), ['monitor', 'monitor', 'monitor', 'monitor'], 'after its upgrade');
-});
+t.test(
+  'a node of the previous release is refreshed, unless that would hide a restart, a guest or a failure',
+  async (t) => {
+    const previous = new PreviousReprobes();
+    const nodes = { byName: () => ({ id: 1 }) } as unknown as ClusterNodes;
+    const sent = (reprobe: Partial<Reprobe>) => previous.adapt(actionOf('monitor', '1', reprobe), nodes)?.task;
+    const all = () =>
+      [{}, { recorded: 0 }, { recorded: 0, isRedefined: true }, { recorded: 0, hasGuest: true }].map(sent);
+    previous.synced(1, { kind: 'synced', term: 't', round: 1 });
+    t.same(all(), ['monitor', 'delete', undefined, undefined]);
+    t.same([sent({ recorded: 0, isBlocked: true }), sent({ recorded: 0, ignored: 1 })], [undefined, undefined]);
+    previous.synced(1, { kind: 'synced', term: 't', round: 2, reprobes: true });
+    t.same(all(), ['monitor', 'monitor', 'monitor', 'monitor'], 'after its upgrade');
+  },
+);

@@ -1,0 +1,126 @@
+/** What must outlast the end of maintenance mode. See docs/design/reprobes.md. */
+import assert from 'node:assert/strict';
+import t from 'tap';
+import { Exit } from '../../cib/cluster/history/operation.js';
+import { type Features, PLAIN } from './stack/features.js';
+import { cleanUp, clusterOption, metaAttributes } from './stack/operator.js';
+import { waitForIdle } from './stack/refreshes.js';
+import { Run } from './stack/run.js';
+import { apply, rolesOf } from './stack/scenarios/steps.js';
+
+/** Longer than every monitor's interval. */
+const MONITORED_MS = 25_000;
+
+/** The resource `x`, which runs on `home`. */
+class Service {
+  /** What the cluster has done with it, apart from monitors. */
+  readonly actions: string[] = [];
+
+  constructor(
+    readonly run: Run,
+    readonly home: string,
+    readonly other: string,
+  ) {
+    run.site.reality.onEnd((node, { resource, action }) => {
+      if (resource === 'x' && action !== 'monitor') this.actions.push(`${action} ${node === home ? 'home' : 'away'}`);
+    });
+  }
+
+  /** At home, the agent exits with these statuses and changes nothing. */
+  answer(exits: Readonly<Record<string, number>>): void {
+    this.run.site.reality.secretFailure = (node, { resource, action }) => {
+      const exit = node === this.home && resource === 'x' ? exits[action] : undefined;
+      return exit === undefined ? undefined : { status: 'done', exit };
+    };
+  }
+
+  stopByHand(): void {
+    this.run.site.reality.set(this.home, 'x', undefined);
+  }
+
+  moveByHand(): void {
+    this.run.site.reality.migrate('x', this.home, this.other);
+  }
+
+  /** @returns the actions that follow */
+  async actionsAfter(cause: () => unknown): Promise<string[]> {
+    this.actions.length = 0;
+    await cause();
+    await this.run.pass(MONITORED_MS);
+    return [...this.actions];
+  }
+}
+
+function scenario(name: string, features: Partial<Features>, play: (x: Service) => Promise<void>): void {
+  const resourceDefaults = { 'resource-stickiness': 100, 'failure-timeout': '0' };
+  t.test(name, (t) =>
+    t.resolves(
+      new Run(1, { ...PLAIN, hasExtra: true, resourceDefaults, ...features }).play(async (run) => {
+        await waitForIdle(run);
+        run.oracle.checksDependencies = false;
+        const [, one, other] = rolesOf(run.site);
+        const [home = ''] = run.site.reality.places('x');
+        const x = new Service(run, home, home === one.name ? other.name : one.name);
+        await play(x);
+        x.answer({});
+        void cleanUp(run.site);
+        await run.pass(MONITORED_MS);
+        assert.equal(run.site.reality.places('x').length, 1, 'x runs once after a cleanup');
+      }),
+    ),
+  );
+}
+
+const WAYS = {
+  'maintenance mode': (run: Run, isOn: boolean) => apply(run, clusterOption('maintenance-mode', isOn)),
+  'is-managed=false': (run: Run, isOn: boolean) => apply(run, metaAttributes('x', { 'is-managed': `${!isOn}` })),
+};
+const onFail = (task: string, policy: string) => ({ operations: { [task]: { 'on-fail': policy } } });
+
+const EARLIER_FAILURES: readonly (readonly [string, string, (x: Service) => void])[] = [
+  ['monitor', 'block', (x) => x.stopByHand()],
+  ['monitor', 'block', (x) => x.answer({ monitor: Exit.error })],
+  ['monitor', 'ignore', (x) => x.stopByHand()],
+  ['monitor', 'ignore', (x) => x.answer({ monitor: Exit.error })],
+  ['stop', 'block', (x) => x.answer({ monitor: Exit.notRunning, stop: Exit.error })],
+];
+
+for (const [way, unmanage] of Object.entries(WAYS)) {
+  const during = async (x: Service, change?: () => void): Promise<void> => {
+    await unmanage(x.run, true);
+    change?.();
+    await x.run.pass(MONITORED_MS);
+    await unmanage(x.run, false);
+  };
+
+  for (const [at, [task, policy, fail]] of EARLIER_FAILURES.entries())
+    scenario(`on-fail=${policy} of an earlier ${task} outlasts ${way} (${at})`, onFail(task, policy), async (x) => {
+      await x.actionsAfter(() => fail(x));
+      assert.deepEqual(await x.actionsAfter(() => during(x)), []);
+      assert.deepEqual(await x.actionsAfter(() => during(x)), [], 'the second time');
+    });
+
+  scenario(`a stop by hand during ${way} blocks nothing`, onFail('monitor', 'block'), async (x) => {
+    assert.match(`${await x.actionsAfter(() => during(x, () => x.stopByHand()))}`, /^start \w+$/);
+  });
+
+  scenario(`an ignored failure does not hide a move during ${way}`, onFail('monitor', 'ignore'), async (x) => {
+    await x.actionsAfter(() => x.answer({ monitor: Exit.error }));
+    const repair = (): void => {
+      x.answer({});
+      x.moveByHand();
+    };
+    assert.deepEqual(await x.actionsAfter(() => during(x, repair)), []);
+  });
+}
+
+scenario(
+  'an ignored failure that expires during maintenance mode stays ignored',
+  { ...onFail('monitor', 'ignore'), resourceDefaults: { 'resource-stickiness': 100, 'failure-timeout': '60s' } },
+  async (x) => {
+    await x.actionsAfter(() => x.answer({ monitor: Exit.error }));
+    await WAYS['maintenance mode'](x.run, true);
+    await x.run.pass(120_000);
+    assert.deepEqual(await x.actionsAfter(() => WAYS['maintenance mode'](x.run, false)), []);
+  },
+);
