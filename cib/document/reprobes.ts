@@ -3,6 +3,7 @@
  * record. See docs/design/reprobes.md.
  */
 import { int } from '../number/int.js';
+import { addTo } from '../order/lists.js';
 import { Element } from '../xml/element.js';
 
 export const REPROBES = 'reprobes';
@@ -32,23 +33,26 @@ export interface ReprobeRecord {
 
 export const NO_REPROBES: ReprobeRecord = { round: 0, unmanaged: [], failed: [], due: new Map() };
 
-/** @param parent a status section or a transition graph */
+/**
+ * Unites all records: after a replacement of the CIB, the DC's copy may stand beside the one that the new CIB has.
+ * @param parent a status section or a transition graph
+ */
 export function reprobesIn(parent: Element | undefined): ReprobeRecord | undefined {
-  const record = parent?.child(REPROBES);
-  if (!record) return undefined;
+  const records = parent?.elements(REPROBES) ?? [];
+  if (records.length === 0) return undefined;
+  const entries = (name: string): Element[] => records.flatMap((record) => record.elements(name));
+  const due = new Map<string, string[]>();
+  for (const each of entries('due'))
+    for (const node of each.get('nodes')?.split(' ') ?? []) addTo(due, each.get('resource') ?? '', node);
   return {
-    round: int(record.get('round'), 0),
-    unmanaged: record.elements('unmanaged').map((each) => ({ resource: each.get('resource'), node: each.get('node') })),
-    failed: record
-      .elements('failed')
-      .map((each) => ({
-        resource: each.get('resource') ?? '',
-        node: each.get('node') ?? '',
-        exit: int(each.get('exit'), 0),
-      })),
-    due: new Map(
-      record.elements('due').map((each) => [each.get('resource') ?? '', each.get('nodes')?.split(' ') ?? []]),
-    ),
+    round: Math.max(...records.map((record) => int(record.get('round'), 0))),
+    unmanaged: entries('unmanaged').map((each) => ({ resource: each.get('resource'), node: each.get('node') })),
+    failed: entries('failed').map((each) => ({
+      resource: each.get('resource') ?? '',
+      node: each.get('node') ?? '',
+      exit: int(each.get('exit'), 0),
+    })),
+    due,
   };
 }
 
@@ -104,6 +108,6 @@ export function withoutReprobes(record: ReprobeRecord, ended: readonly Reprobe[]
 
 /** Replaces the record in a copy of the status section. */
 export function setReprobes(status: Element | undefined, record: ReprobeRecord): void {
-  status?.child(REPROBES)?.remove();
+  for (const each of status?.elements(REPROBES) ?? []) each.remove();
   if (!isEmptyRecord(record)) status?.append(reprobesXml(record));
 }

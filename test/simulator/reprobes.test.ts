@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import t from 'tap';
 import { Exit } from '../../cib/cluster/history/operation.js';
+import { Element } from '../../cib/xml/element.js';
+import { parseXml } from '../../cib/xml/parse.js';
 import { type Features, PLAIN } from './stack/features.js';
 import { cleanUp, clusterOption, metaAttributes } from './stack/operator.js';
 import { waitForIdle } from './stack/refreshes.js';
@@ -124,3 +126,47 @@ scenario(
     assert.deepEqual(await x.actionsAfter(() => WAYS['maintenance mode'](x.run, false)), []);
   },
 );
+
+async function queryCib(run: Run): Promise<Element> {
+  let text = '';
+  void run.site.query(run.site.dc).then((answer) => (text = answer));
+  await run.pass(500);
+  return parseXml(text);
+}
+
+const restore = (run: Run, cib: Element): Promise<void> =>
+  apply(run, { operation: 'replace', input: cib.set('admin_epoch', '1') });
+
+/** Each ends the unmanaged state, with a CIB that was saved before it. */
+const REPLACEMENTS: Readonly<Record<string, (run: Run, saved: Element) => Promise<void>>> = {
+  'a saved CIB': restore,
+  'a CIB with an empty status section': (run, saved) => {
+    saved.child('status')?.remove();
+    saved.append(new Element('status'));
+    return restore(run, saved);
+  },
+  'a CIB with an outdated record': (run, saved) => {
+    saved.child('status')?.append(parseXml('<reprobes round="7"><unmanaged resource="a"/></reprobes>'));
+    return restore(run, saved);
+  },
+  'an erasure and a new configuration': async (run, saved) => {
+    await apply(run, { operation: 'erase' });
+    await apply(run, {
+      operation: 'replace',
+      section: 'configuration',
+      input: saved.child('configuration') as Element,
+    });
+  },
+};
+
+for (const [way, unmanage] of Object.entries(WAYS))
+  for (const [name, replace] of Object.entries(REPLACEMENTS))
+    scenario(`a move during ${way} is found after ${name}`, {}, async (x) => {
+      const saved = await queryCib(x.run);
+      await unmanage(x.run, true);
+      x.moveByHand();
+      const actions = await x.actionsAfter(() => replace(x.run, saved));
+      assert.deepEqual(actions, name.includes('erasure') ? ['stop home'] : [], 'only a deleted resource is stopped');
+      assert.deepEqual(x.run.site.reality.places('x'), [x.other]);
+      assert.equal((await queryCib(x.run)).child('status')?.child('reprobes'), undefined, 'the record has ended');
+    });

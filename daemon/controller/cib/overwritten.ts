@@ -2,8 +2,8 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { Notification } from '../../../lib/clients/cib/client.js';
 import { isFromDaemon } from '../../../lib/clients/cib/touches.js';
 
-/** Node states and their resource history. Transient attributes are left to the attribute manager. */
-const STATE = /^\/cib\/status(?:$|\/node_state(?:\[[^\]]*\])?(?:$|\/lrm))/;
+/** Node states, their resource history and the DC's `reprobes`. Transient attributes are left to the attribute manager. */
+const STATE = /^\/cib\/status(?:$|\/reprobes|\/node_state(?:\[[^\]]*\])?(?:$|\/lrm))/;
 const NODE = /^\/cib(?:\/configuration(?:\/nodes(?:\/node\[[^\]]*\])?)?)?$/;
 const ROOT_ATTRIBUTES = ['dc-uuid', 'have-quorum'];
 

@@ -338,7 +338,7 @@ export class Dc {
     // A transition that is being calculated leaves out what waits for these results, so it is still safe.
     if (transitions.hasNewResults && (this.running || calculation.isIdle)) this.recalculate('End of a slow action');
     if (mayAct) this.carryOverIfOutdated();
-    this.reprobes.reconcile();
+    this.reprobes.reconcile(integration.holdsClaim);
     // The process group reports a lost node a moment after the cluster layer does.
     const isLosing = host.nodes.all().some(({ member, online }) => member === 0 && online > 0);
     const isRecorded = !this.isContested && !isLosing && integration.reconcile();

@@ -12,6 +12,9 @@ import type { GraphAction, TransitionGraph } from '../transition/graph.js';
 import type { Transitions } from '../transition/transitions.js';
 import type { Outbox } from './outbox.js';
 
+/** The id of the record that the DC adds to a CIB which it has claimed again. */
+const COPY_ID = 'reprobes-of-dc';
+
 /**
  * Copies the scheduler's record of what is unmanaged to the status section, and removes the probes from it that have
  * ended. See docs/design/reprobes.md.
@@ -19,6 +22,8 @@ import type { Outbox } from './outbox.js';
 export class ReprobeRecords {
   private record: ReprobeRecord | undefined;
   private ended: Reprobe[] = [];
+  /** The CIB may lack the record, because it was replaced or a write has failed. */
+  private mayBeLost = false;
 
   constructor(
     private readonly outbox: Outbox,
@@ -40,14 +45,26 @@ export class ReprobeRecords {
     return reprobe?.recorded !== undefined;
   }
 
-  /** Called after every event. The probes of a transition share a write, which precedes the next calculation. */
-  reconcile(): void {
+  /** Called after every event. The probes of a transition share a write. All writes precede the next calculation. */
+  reconcile(holdsClaim: boolean): void {
+    if (holdsClaim && this.mayBeLost) this.restore();
+    this.mayBeLost = !holdsClaim;
+    if (!holdsClaim) return;
     const { current, running } = this.transitions;
     if (this.ended.length === 0 || (current && running.all.some(({ action }) => reprobeIn(action)))) return;
     const ended = this.ended.splice(0);
     if (!this.record) return;
     this.record = withoutReprobes(this.record, ended);
     this.write(this.record);
+  }
+
+  /** The CIB's own record stays, because it may come from another partition. The next transition unites the two. */
+  private restore(): void {
+    if (!this.record || isEmptyRecord(this.record)) return;
+    this.outbox.write([
+      { operation: 'delete', xpath: `/cib/status/${REPROBES}[@id='${COPY_ID}']`, options: { multiple: true } },
+      { operation: 'create', section: 'status', input: reprobesXml(this.record).set('id', COPY_ID) },
+    ]);
   }
 
   private write(record: ReprobeRecord): void {

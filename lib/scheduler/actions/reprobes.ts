@@ -39,6 +39,8 @@ interface Reprobes {
   readonly failed: readonly EarlierFailure[];
   /** Nodes by resource. */
   readonly due: ReadonlyMap<string, ReadonlySet<Node>>;
+  /** Node names by resource, for those that are no longer configured. */
+  readonly postponed: ReadonlyMap<string, string[]>;
   /** The `pairKey` of those that `resource-discovery` allows. */
   readonly allowed: Set<string>;
 }
@@ -87,15 +89,21 @@ export function findReprobes(cluster: Cluster): void {
   const released = record.unmanaged.filter((each) => !unmanaged.has(pairKey(each)));
   const resources = new Set(released.map(({ resource }) => resource));
   const nodes = new Set(released.flatMap(({ resource, node }) => (resource ? [] : node)));
-  const due = new Map<string, Set<Node>>();
-  for (const id of new Set(primitives.map(printableId))) {
-    const isDue = ({ name }: Node): boolean =>
-      resources.has(id) || nodes.has(name) || record.due.get(id)?.includes(name) === true;
-    due.set(id, new Set(cluster.nodes.filter(isDue)));
+  const dueNodes = (id: string): Node[] =>
+    cluster.nodes.filter(
+      ({ name }) => resources.has(id) || nodes.has(name) || record.due.get(id)?.includes(name) === true,
+    );
+  const due = new Map([...new Set(primitives.map(printableId))].map((id) => [id, new Set(dueNodes(id))]));
+  // A deleted resource can return to its old history, as after an erasure of the configuration.
+  const deleted = primitivesOf(cluster).filter((each) => each.removed && !due.has(printableId(each)));
+  const postponed = new Map<string, string[]>();
+  for (const each of deleted) {
+    const names = dueNodes(printableId(each)).flatMap((node) => (operationsOn(each, node).length > 0 ? node.name : []));
+    if (names.length > 0) postponed.set(printableId(each), names);
   }
   const round = record.round + Number(released.length > 0);
   const failed = earlierFailures(cluster, primitives);
-  known.set(cluster, { round, unmanaged: [...unmanaged.values()], failed, due, allowed: new Set() });
+  known.set(cluster, { round, unmanaged: [...unmanaged.values()], failed, due, postponed, allowed: new Set() });
 }
 
 export const isReprobeDue = (primitive: Resource, node: Node): boolean =>
@@ -162,11 +170,11 @@ export const reprobeOf = ({ meta }: Action): Reprobe | undefined => readReprobe(
 export function decideReprobes(cluster: Cluster): ReprobeRecord | undefined {
   const reprobes = known.get(cluster);
   if (!reprobes) return undefined;
-  const { round, unmanaged, failed, allowed } = reprobes;
+  const { round, unmanaged, failed, postponed, allowed } = reprobes;
   // A lost node can return with its history.
   const mayReturn = ({ online, unclean, name }: Node): boolean =>
     (!online || unclean) && (cluster.history.get(name)?.size ?? 0) > 0;
-  const due = new Map<string, string[]>();
+  const due = new Map(postponed);
   for (const [resource, nodes] of reprobes.due)
     for (const node of nodes)
       if (allowed.has(pairKey({ resource, node: node.name })) || mayReturn(node)) addTo(due, resource, node.name);

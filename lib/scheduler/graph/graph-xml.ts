@@ -53,9 +53,9 @@ export function graphXml(
   for (const run of cluster.safeguards ? doubleRunsOf(cluster) : []) root.append(new Element(DOUBLE_RUN, { ...run }));
   if (destinations) root.append(destinationsXml(destinations));
   if (reprobes) {
-    const stored = cluster.cib.child('status')?.child(REPROBES);
+    const [stored, copy] = cluster.cib.child('status')?.elements(REPROBES) ?? [];
     const record = root.append(reprobesXml(reprobes));
-    if (!stored || !equal(stored, record)) root.set('changes-reprobes', 'true');
+    if (!stored || copy || !equal(stored, record)) root.set('changes-reprobes', 'true');
   }
   if (limits.some((limit) => limit !== undefined))
     root.append(holdingsXml(cluster.cib, (id) => cluster.nodesById.has(id)));
