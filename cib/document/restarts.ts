@@ -7,9 +7,15 @@ export const RESTART = 'restart';
 export interface RestartRecord {
   /** One for each resource and node. */
   readonly id: string;
-  /** The transition key of the resource's last operation there. The record applies while that, or a probe, is the last. */
+  /** The transition key of the resource's last operation there. The record applies while that is the last. */
   readonly operation: string;
 }
+
+/**
+ * Set on a record that also applies while a probe is the last operation. 0.9.0 leaves records behind that nothing owes,
+ * and merges new ones into the same element, so the value is the record's `operation`.
+ */
+export const OUTLASTS_REFRESH = 'outlasts-refresh';
 
 /** The meta-attribute of a start or promotion by which the scheduler requests records, as JSON. */
 export const RECORD_RESTARTS = 'record_restarts';

@@ -344,7 +344,7 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     'a refresh ends the record of a restart',
     'the restart of a client survives its refresh',
     /the sequence is/,
-    edit('lib/scheduler/graph/owed-restarts.js', '|| isOnlyProbed(resource, node)', ''),
+    edit('lib/scheduler/graph/owed-restarts.js', '&& isOnlyProbed(resource, node)', '&& false'),
   ),
   mutant(
     'an order overtakes the record of a restart',

@@ -1,5 +1,11 @@
 /** The CIB changes by which the DC remembers a restart that must wait for a running action. */
-import { ENDS_RESTART, RECORD_RESTARTS, RESTART, type RestartRecord } from '../../../cib/document/restarts.js';
+import {
+  ENDS_RESTART,
+  OUTLASTS_REFRESH,
+  RECORD_RESTARTS,
+  RESTART,
+  type RestartRecord,
+} from '../../../cib/document/restarts.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -20,7 +26,7 @@ export function endRestart({ parameters }: GraphAction): Request[] {
 const write = (record: RestartRecord): Request => ({
   operation: 'modify',
   section: 'status',
-  input: new Element(RESTART, { ...record }),
+  input: new Element(RESTART, { ...record, [OUTLASTS_REFRESH]: record.operation }),
   options: { canCreate: true },
 });
 

@@ -9,7 +9,13 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import { isPrimitive, printableId, withAncestors } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { historyIdOn, operationsOn } from '../../../cib/cluster/placement/instances.js';
-import { ENDS_RESTART, RECORD_RESTARTS, RESTART, type RestartRecord } from '../../../cib/document/restarts.js';
+import {
+  ENDS_RESTART,
+  OUTLASTS_REFRESH,
+  RECORD_RESTARTS,
+  RESTART,
+  type RestartRecord,
+} from '../../../cib/document/restarts.js';
 import { addTo } from '../../../cib/order/lists.js';
 import { resourceAction, stopAction } from '../actions/create.js';
 import { kindOf } from '../kinds/kind.js';
@@ -34,7 +40,10 @@ export function requireOwedRestarts({ cib, nodes }: Cluster): void {
     for (const resource of node.running) {
       const own = resource.removed ? undefined : recordOf(resource, node);
       const record = own && records.find(({ id }) => id === own.id);
-      if (!record || !(record.get('operation') === own.operation || isOnlyProbed(resource, node))) continue;
+      if (!record) continue;
+      const operation = record.get('operation');
+      const wasRefreshed = record.get(OUTLASTS_REFRESH) === operation && isOnlyProbed(resource, node);
+      if (operation !== own.operation && !wasRefreshed) continue;
       resourceAction(resource, 'start', undefined, false).reason ??= 'restarted prerequisite';
       stopAction(resource, node, true).setMeta(ENDS_RESTART, own.id);
     }
