@@ -5,7 +5,7 @@ import { Exit } from '../../cib/cluster/history/operation.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { type Features, PLAIN } from './stack/features.js';
-import { cleanUp, clusterOption, metaAttributes } from './stack/operator.js';
+import { cleanUp, clusterOption, metaAttributes, parameter, refresh } from './stack/operator.js';
 import { waitForIdle } from './stack/refreshes.js';
 import { Run } from './stack/run.js';
 import { apply, rolesOf } from './stack/scenarios/steps.js';
@@ -128,10 +128,10 @@ scenario(
 );
 
 async function queryCib(run: Run): Promise<Element> {
-  let text = '';
+  let text: string | undefined;
   void run.site.query(run.site.dc).then((answer) => (text = answer));
   await run.pass(500);
-  return parseXml(text);
+  return parseXml(text ?? '');
 }
 
 const restore = (run: Run, cib: Element): Promise<void> =>
@@ -170,3 +170,55 @@ for (const [way, unmanage] of Object.entries(WAYS))
       assert.deepEqual(x.run.site.reality.places('x'), [x.other]);
       assert.equal((await queryCib(x.run)).child('status')?.child('reprobes'), undefined, 'the record has ended');
     });
+
+const BLIND = { monitor: Exit.notInstalled };
+const switchMaintenance = WAYS['maintenance mode'];
+
+/** Each leaves `x` blocked by a probe that cannot tell its state, with the actions that must follow the block. */
+const BLIND_PROBES: Readonly<Record<string, readonly [(x: Service) => Promise<void>, string[]]>> = {
+  'a restart that maintenance mode has deferred': [
+    async (x) => {
+      await switchMaintenance(x.run, true);
+      await apply(x.run, parameter('x', 5));
+      x.answer(BLIND);
+      await switchMaintenance(x.run, false);
+    },
+    ['stop', 'start'],
+  ],
+  'a reload that maintenance mode has deferred': [
+    async (x) => {
+      await switchMaintenance(x.run, true);
+      await apply(x.run, parameter('x', 5, 'other'));
+      x.answer(BLIND);
+      await switchMaintenance(x.run, false);
+    },
+    ['reload-agent'],
+  ],
+  'a change during the block': [
+    async (x) => {
+      x.answer(BLIND);
+      refresh(x.run.site, 'x');
+      await x.run.pass(2000);
+      await apply(x.run, parameter('x', 5));
+    },
+    ['stop', 'start'],
+  ],
+  'an unchanged resource': [
+    async (x) => {
+      await switchMaintenance(x.run, true);
+      x.answer(BLIND);
+      await switchMaintenance(x.run, false);
+    },
+    [],
+  ],
+};
+
+for (const [name, [block, expected]] of Object.entries(BLIND_PROBES))
+  scenario(`the end of a blind probe's block: ${name}`, {}, async (x) => {
+    assert.deepEqual(await x.actionsAfter(() => block(x)), []);
+    const actions = await x.actionsAfter(() => x.answer({}));
+    assert.deepEqual(
+      actions.map((each) => each.split(' ')[0]),
+      expected,
+    );
+  });

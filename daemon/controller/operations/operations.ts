@@ -1,5 +1,5 @@
 import { Exit, failureId, lastId, mayBeActive } from '../../../cib/cluster/history/operation.js';
-import { operationName } from '../../../cib/cluster/operations/key.js';
+import { isProbe, operationName } from '../../../cib/cluster/operations/key.js';
 import type { Reprobe } from '../../../cib/document/reprobes.js';
 import { int } from '../../../cib/number/int.js';
 import { SECRET, SECRETS_TIMEOUT } from '../../../cib/options/secrets.js';
@@ -60,6 +60,8 @@ export class NodeOperations {
   private readonly unreported = new Map<string, ResourceAction>();
   private readonly failedStartStops = new FailedStartStops();
   private readonly redefinedProbes = new RedefinedProbes();
+  /** By resource, the repetition of a blind probe that has erased its history, until the next action. */
+  private readonly repetitions = new Map<string, ResourceAction>();
   /** The remote node, as the executor's requests name it. */
   private readonly remoteNode: string | undefined;
   private effects: OperationEffect[] = [];
@@ -256,8 +258,19 @@ export class NodeOperations {
     this.effects.push({ kind: 'answer', answer: { key: '', exitStatus: Exit.ok, queued: { key, waitMs } } });
   }
 
+  /** The probe that follows a blind one first gets the same definition, so that its digests show a restart that is due. */
+  private afterRepetition(request: ResourceAction, { agent, parameters: former }: ResourceAction): ResourceAction {
+    const parameters = withParametersOf(former, request.parameters);
+    if (agentName(agent) === agentName(request.agent) && haveSameValues(parameters, request.parameters)) return request;
+    this.redefinedProbes.begin(request);
+    return { ...request, agent, parameters };
+  }
+
   /** After a failed start, a stop first gets the parameters of that start. */
   private firstAttempt(request: ResourceAction): ResourceAction {
+    const repetition = this.repetitions.get(request.resource);
+    this.repetitions.delete(request.resource);
+    if (repetition && isProbe(request.action, request.interval)) return this.afterRepetition(request, repetition);
     const failed = request.action === 'stop' && this.history.get(request.resource)?.failedStart;
     if (!failed) return request;
     const parameters = withParametersOf(failed, request.parameters);
@@ -315,14 +328,14 @@ export class NodeOperations {
       this.withdraw(result.request, result.exitReason);
       return;
     }
-    const isReprobe = reprobeIn(result.request) !== undefined;
-    const next = (isReprobe ? this.redefinedProbes : this.failedStartStops).next(result);
+    const isRedefined = this.redefinedProbes.has(result.request);
+    const next = (isRedefined ? this.redefinedProbes : this.failedStartStops).next(result);
     if ('result' in next) {
       this.finish(next.result);
       return;
     }
     const { resource, action, userData: key, timeout: waitMs } = next.execute;
-    const cause = isReprobe
+    const cause = isRedefined
       ? 'it was not found with its former parameters'
       : 'its stop has failed with the parameters of its failed start';
     const text =
@@ -375,6 +388,7 @@ export class NodeOperations {
       return;
     }
     this.log('notice', `Probing ${resource} on ${this.node.name} again: its agent works again`);
+    this.repetitions.set(resource, result.request);
     this.history.forget(resource, { key: '', exitStatus: Exit.ok });
   }
 

@@ -44,6 +44,10 @@ export class RedefinedProbes {
     this.attempts.set(configured.userData, { configured });
   }
 
+  has({ userData }: ResourceAction): boolean {
+    return this.attempts.has(userData);
+  }
+
   next(result: ActionResult): NextStep {
     const { request, status } = result;
     const attempt = this.attempts.get(request.userData);
