@@ -17,7 +17,7 @@ function stuckAmong(cluster: Cluster, nodes: readonly Node[]): Node | undefined 
   for (const { name, id } of nodes) copy.setAttribute(copy.nodeState(name, id), 'shutdown', String(copy.now));
   const next = schedule(copy.cib, run);
   const stalled = stallOf(next)?.actions;
-  const actions = [...(next.graph?.synapses.map(({ action }) => action) ?? []), ...(next.graph?.waiting ?? [])];
+  const actions = [...(next.graph?.synapses.map(({ action }) => action) ?? []), ...(next.graph?.waiting?.keys() ?? [])];
   const shutdowns = actions.filter((action) => action.task === 'do_shutdown' && !stalled?.has(action));
   return nodes.find(({ name }) => !shutdowns.some(({ node }) => node?.name === name));
 }
