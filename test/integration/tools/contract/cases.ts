@@ -175,11 +175,15 @@ const OUTCOMES: readonly Case[] = [
   },
   { given: 'meta a maintenance true', run: 'crm maintenance action a monitor', status: 0, output: /: ok/ },
   refused('crm maintenance action b monitor', /not running/, 'meta b maintenance true'),
+  refused(
+    'crm -F maintenance action b start',
+    /second copy of b, which may still run on node2/,
+    'meta b maintenance true',
+  ),
   {
     given: 'meta b maintenance true',
-    run: 'crm maintenance action b start; crm -F maintenance action b stop',
+    run: 'crm maintenance action b start --override second-copy; crm -F maintenance action b stop',
     status: 0,
-    output: /WARNING: b was last seen running on node2/,
     actions: 'start b@node1, stop b@node1',
   },
 ];

@@ -1,0 +1,4 @@
+import t from 'tap';
+import { playPart } from './part.js';
+
+playPart(t, 2);
