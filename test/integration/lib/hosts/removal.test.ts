@@ -78,9 +78,9 @@ t.test('a remote or guest node with unmanaged resources', async (t) => {
     const site = remoteSite(kind);
     await site.shell.step('resource unmanage web');
     const line = `cluster node remove-${kind} delta`;
-    t.match(await site.pcs(line), { code: 1, stderr: /web on delta/ });
+    t.match(await site.pcs(`${line} --force`), { code: 1, stderr: /web on delta/ });
     t.equal(site.timeouts.size, 0, 'the host gets no request');
-    t.match(await site.pcs(`${line} --force`), { code: 0, stderr: /Warning: .*web on delta/ });
+    t.match(await site.pcs(`${line} --override second-copy`), { code: 0, stderr: /Warning: .*web on delta/ });
   }
   t.match(await remoteSite('guest').pcs('cluster node remove-guest delta'), { code: 0 });
 });
