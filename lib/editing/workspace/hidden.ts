@@ -44,7 +44,9 @@ export function restoreSecrets(configuration: Configuration, draft: Element, dra
       const edited = fields.find(
         ({ name, value }) => hasEditedMask(name, value) && candidates.every((each) => each.value !== value),
       );
-      if (edited) throw new CibError('EINVAL', `${id}: ${editedMaskProblem(edited.name || edited.attribute)}`);
+      // Without a stored value, it may be the mask of Pacemaker's reports. The gate keeps it from a live cluster.
+      if (edited && candidates.length > 0)
+        throw new CibError('EINVAL', `${id}: ${editedMaskProblem(edited.name || edited.attribute)}`);
       // A snapshot stores masks, so there is nothing to restore.
       if (candidates.length > 0 && candidates.every(isStoredMask)) continue;
       const matches = originalsOf(fields, candidates);

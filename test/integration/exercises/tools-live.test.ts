@@ -80,7 +80,8 @@ t.test('a daemonized crm_mon notifies its agent of fencing', async (t) => {
     t,
     [
       ['crm_mon -1', 'cat $HOME/status', /Online/],
-      ['stonith_admin --confirm gone', 'cat $HOME/events', /^me st_notify_fence gone 0$/m],
+      ['! stonith_admin --confirm gone', /unknown node 'gone'/],
+      ['stonith_admin --confirm gone --force', 'cat $HOME/events', /^me st_notify_fence gone 0$/m],
       ['stonith_admin --history gone --quiet', /^\d{10}\n$/],
       ['! crm_mon --daemonize --as-html=$HOME/missing/page', /No such file/],
     ],

@@ -31,7 +31,11 @@ const ROUTES: Readonly<Record<string, Route>> = {
 function sessionOn(name: string, cib: string) {
   const directory = join(TOP, name);
   mkdirSync(join(directory, '.config/crm/scripts/s'), { recursive: true });
-  const settings: [string, string][] = [['core.ignore_missing_metadata', 'yes']];
+  const settings: [string, string][] = [
+    ['core.ignore_missing_metadata', 'yes'],
+    // Only a typed primitive gets an added monitor.
+    ['core.safe_operations', 'no'],
+  ];
   const shell = bench(directory, { cib, env: { OCF_ROOT }, options: { force: true, settings } });
   const file = join(directory, 'input');
   const run = async (route: Route, text: string): Promise<boolean> => {
