@@ -28,8 +28,6 @@ interface Fault {
   readonly pcsText?: string;
   /** Other commands that have to refuse it. */
   readonly others?: readonly string[];
-  /** The tools refuse it too. */
-  readonly isFatal?: boolean;
 }
 
 const FAULTS: readonly Fault[] = [
@@ -39,14 +37,12 @@ const FAULTS: readonly Fault[] = [
     pcs: 'property set maintenance-mode=ture',
     pcsText: "'ture' is not a valid maintenance-mode value",
     others: ['crm_attribute -n maintenance-mode -v ture'],
-    isFatal: true,
   },
   {
     text: 'Stoped',
     statement: `primitive b ${DUMMY} meta target-role=Stoped`,
     pcs: 'resource meta b target-role=Stoped',
     others: ['crm resource meta b set target-role Stoped', 'crm_resource -r b --meta -p target-role -v Stoped'],
-    isFatal: true,
   },
   {
     text: "unknown attribute 'resource_stickiness'",
@@ -68,7 +64,7 @@ const FAULTS: readonly Fault[] = [
     text: 'it is banned from that node by never',
     statement: 'location cli-prefer-a a role=Started inf: node2',
     pcs: 'resource move-with-constraint a node2',
-    others: ['crm resource move a node2'],
+    others: ['crm resource move a node2', 'crm_resource -r a --move -N node2'],
   },
 ];
 
@@ -111,7 +107,7 @@ t.test('the library and the web UI refuse each fault', async (t) => {
   t.equal(await configuration(), BASE);
 });
 
-for (const { text, statement, pcs, pcsText = text, others = [], isFatal } of FAULTS)
+for (const { text, statement, pcs, pcsText = text, others = [] } of FAULTS)
   t.test(`every command refuses ${statement}`, async (t) => {
     writeFileSync(join(directory, 'edit.crm'), statement);
     const edited = await sh(`cibadmin -Q >$T/old.xml; cp $T/old.xml $T/new.xml
@@ -120,21 +116,13 @@ for (const { text, statement, pcs, pcsText = text, others = [], isFatal } of FAU
     t.match(edited, { status: 0 });
     const patch = 'cibadmin --patch --xml-file $T/patch.xml';
     const pushes = ['', '--config', 'diff-against=$T/old.xml'].map((how) => `pcs cluster cib-push $T/new.xml ${how}`);
-    for (const line of [
-      'crm configure load update $T/edit.crm',
-      `pcs ${pcs}`,
-      ...pushes,
-      ...others,
-      ...(isFatal ? [patch] : []),
-    ]) {
+    for (const line of ['crm configure load update $T/edit.crm', `pcs ${pcs}`, ...pushes, ...others, patch]) {
       const { status, output } = await sh(line);
       t.not(status, 0, line);
       t.match(output, line === `pcs ${pcs}` ? pcsText : text, line);
     }
     t.equal(await configuration(), BASE);
-    // The tools do not even look at a location.
-    const isWarned = !isFatal && !statement.startsWith('location');
-    t.match(await sh(isFatal ? `${patch} --force` : patch), { status: 0, ...(isWarned && { output: text }) });
+    t.match(await sh(`${patch} --force`), { status: 0 });
     t.not(await configuration(), BASE);
     t.match(await sh('cibadmin --replace --scope configuration --xml-file $T/base.xml --force; crm_resource --wait'), {
       status: 0,
@@ -151,10 +139,21 @@ t.test('the tools refuse each value that the cluster would not use, and no other
     'crm_attribute -n fencing-loop-limit -v -1',
     'crm_attribute -t op_defaults -n timeout -v -5',
     'crm_attribute -t rsc_defaults -n clone-max -v -1',
+    'crm_attribute -N node1 -n standby -v flase',
+    'crm_resource -r b --utilization -p cpu -v many',
     'crm_resource -r b --meta -p failure-timeout -v -5',
     'crm_resource -r b --meta -p remote-connect-timeout -v -5',
   ])
-    t.match(await sh(line), { status: 1, output: /invalid value .*--force overrides this/ }, line);
+    t.match(
+      await sh(line),
+      {
+        status: 1,
+        output: line.startsWith('crm_resource')
+          ? /invalid value .*--override value-invalid/
+          : /invalid value .*--force overrides this/,
+      },
+      line,
+    );
   t.equal(await configuration(), BASE);
   for (const name of ['batch-limit', 'migration-limit', 'pe-input-series-max', 'node-health-red'])
     t.same(await sh(`crm_attribute -n ${name} -v -1`), { status: 0, output: '' }, name);
@@ -177,10 +176,7 @@ t.test('an existing problem, a name that agents may read, and a routine write ar
     'crm configure rename old older',
     'crm resource meta b set cluster-owner dba',
     'crm configure property cluster-owner=dba',
-    'crm_attribute -n maintenence-mode -v true',
-    'crm_attribute -N node1 -n standby -v flase',
-    'crm_resource -r b --utilization -p cpu -v many',
-    'crm_resource -r a --move -N node2',
+    'crm_attribute -N node1 -n rack -v flase',
     'OCF_RESOURCE_INSTANCE=b crm_attribute -n batch-limit -v many',
   ])
     t.match(await sh(line), { status: 0 }, line);
