@@ -102,7 +102,7 @@ t.test('Corosync cannot be shut down under a running node, but stops after a fat
   await lab('sh node1 corosync-cfgtool -H').catch(() => {});
   t.match(await lab('status'), 'node1: running');
   // Fatal on a node without SBD
-  await lab('sh node1 crm_resource -r watchdog -p pcmk_host_list -v NODE1 --force').catch(() => {});
+  await lab('sh node1 crm_resource -r watchdog -p pcmk_host_list -v NODE1 --override watchdog-unsafe').catch(() => {});
   while (runsProgram(node, 'pacemakerd') || runsProgram(node, 'corosync')) await lab('status').catch(() => {});
   t.match(log(), /staying down.*Asking Corosync to shut down/s);
 });
