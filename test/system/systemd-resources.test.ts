@@ -53,7 +53,7 @@ const STEPS: readonly Step[] = [
   ),
   // Corosync's shutdown is vetoed, until the node exits for good.
   ['node1', 'corosync-cfgtool -H', /Could not shutdown/],
-  ['node1', 'crm_attribute --force -n stonith-watchdog-timeout -v 30 || true'],
+  ['node1', 'crm_attribute --override watchdog-unsafe -n stonith-watchdog-timeout -v 30 || true'],
   ['node1', 'systemctl is-active corosync pacemaker', /^(?:(?:inactive|failed)\n){2}$/],
 ];
 
