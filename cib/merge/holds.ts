@@ -55,14 +55,8 @@ export const isTemporary = (pair: Element): boolean => isHeld(pair) || isLeftove
 /** Why a command holds resources. A `cycle` is a restart in place. After a `bounce`, they are placed anew. */
 export type HoldPurpose = 'cycle' | 'bounce' | 'removal';
 
-/**
- * The token of a restart that the DC ends if its command has died. The `restart` of 0.8.0 is none: it may have kept its
- * resource stopped for months.
- */
-export const restartOf = (pair: Element): string | undefined =>
-  isHeld(pair) ? tokenOf(pair)?.match(/^(?:cycle|bounce)-.*/)?.[0] : undefined;
-
-export const isOfRestart = (pair: Element): boolean => restartOf(pair) !== undefined;
+/** The `restart` of 0.8.0 is none: it may have kept its resource stopped for months. */
+export const isOfRestart = (pair: Element): boolean => isHeld(pair) && /^(?:cycle|bounce)-/.test(tokenOf(pair) ?? '');
 
 /** Whether the resources that stop for this hold keep their places. */
 export const keepsPlaces = (pair: Element): boolean => isHeld(pair) && tokenOf(pair)?.startsWith('bounce-') === false;

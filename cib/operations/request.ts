@@ -19,8 +19,8 @@ export interface Request {
   readonly schema?: string | undefined;
   /** Roll the change back unless it is confirmed within this many milliseconds. Only the daemon supports this. */
   readonly confirmWithin?: number | undefined;
-  /** For a change that begins or ends a trial, `confirm` and `rollback`. */
-  readonly trial?: TrialRequest | undefined;
+  /** For a change that names its owner or ends a trial, and for `trial`, `confirm` and `rollback`. */
+  readonly lease?: LeaseRequest | undefined;
   /** The daemon adds this to the origin. */
   readonly note?: Note | undefined;
   /** For the operation `secret`. */
@@ -60,10 +60,11 @@ export interface SecretRequest {
 /** `abandon` is the CIB manager's report that the owner is gone. */
 export const ROLLBACK_STEPS = ['claim', 'abandon', 'end', 'fail'] as const;
 
-export interface TrialRequest {
-  /** The request applies only to this trial. */
+/** See docs/design/leases.md. */
+export interface LeaseRequest {
+  /** The request applies only to this lease. Without it, it applies to the trial. */
   readonly revision?: string | undefined;
-  /** The reply to `follow`. If that connection closes, the cluster rolls the trial back. */
+  /** The reply to `follow`. If that connection closes, the cluster reverts the change. */
   readonly owner?: string | undefined;
   readonly step?: (typeof ROLLBACK_STEPS)[number] | undefined;
   /** Why the rollback has failed. */
@@ -95,13 +96,13 @@ export type Operation =
   | 'patch'
   | 'sync'
   | 'transaction'
-  /** Confirm the pending trial, so that it is not rolled back. */
+  /** End a lease or the trial, so that its change is not reverted. */
   | 'confirm'
-  /** Describe the change that waits for `confirm`; with `noChildren`, without its content. Only the daemon answers. */
+  /** Describe a lease or the trial; with `noChildren`, without its content. Only the daemon answers. */
   | 'trial'
-  /** Name this connection as the owner of a trial. The reply is empty if the cluster cannot watch it. */
+  /** Name this connection as the owner of leases. The reply is empty if the cluster cannot watch it. */
   | 'follow'
-  /** Record a step of the pending trial's rollback. */
+  /** Record a step of the rollback of a lease or the trial. */
   | 'rollback'
   /** Read or change the secrets. Only the daemon answers. */
   | 'secret'

@@ -69,5 +69,5 @@ export function keepsVersion(operation: Operation): boolean {
   return found?.changes === true && found.keepsVersion === true;
 }
 
-/** Whether an operation ends or hands over the pending trial. The CIB manager orders it like a change. */
+/** Whether an operation ends or hands over a lease or the trial. The CIB manager orders it like a change. */
 export const endsTrial = (operation: Operation): boolean => operation === 'confirm' || operation === 'rollback';

@@ -2,13 +2,14 @@ import { isChange } from '../../cib/operations/table.js';
 import { CibError } from '../../cib/result/error.js';
 import { invariant } from '../../lib/os/invariant.js';
 import type { Custodians } from '../../lib/store/custodians.js';
+import type { Lease } from '../../lib/store/leases.js';
 import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import { RECORD, termPayload } from '../../lib/store/record.js';
 import { Acknowledgements, doubtfulReplyTo, type Reply, replyTo, unstoredReplyTo } from './acknowledgements.js';
 import { awaitsFinality, Contest } from './contest.js';
 import { type CommittedUpdate, type Effect, type Event, fail, log, type Performed, type Settings } from './effects.js';
+import { LeaseTable } from './lease-table.js';
 import { type Contested, type Entry, type Job, NO_CLIENT } from './ordering.js';
-import { TrialSlot } from './trial-slot.js';
 
 type Result = Exclude<Performed, { kind: 'early' }>;
 
@@ -55,7 +56,7 @@ export class Core {
   private unsavedBytes = 0;
   /** When the configuration first differed from the file; undefined if it does not. */
   private unsavedSince: number | undefined;
-  private readonly slot: TrialSlot;
+  private readonly table: LeaseTable;
 
   constructor(
     private readonly settings: Settings,
@@ -63,8 +64,9 @@ export class Core {
     sequence: number,
     /** The change that awaits confirmation. */
     pending?: PendingConfirmation,
+    leases: readonly Lease[] = [],
   ) {
-    this.slot = new TrialSlot(pending, (reply) => this.acknowledgeConfirmation(reply));
+    this.table = new LeaseTable(pending, leases, (reply) => this.acknowledgeConfirmation(reply));
     this.appended = sequence;
     this.durable = sequence;
     this.acknowledgements = new Acknowledgements(sequence);
@@ -136,11 +138,16 @@ export class Core {
   }
 
   get trial(): PendingConfirmation | undefined {
-    return this.slot.trial;
+    return this.table.trial;
   }
 
-  isSlotReserved(job: Job): boolean {
-    return this.slot.isReserved(job);
+  /** The leases other than the trial. */
+  get leases(): readonly Lease[] {
+    return this.table.others;
+  }
+
+  whyNoLease(job: Job): CibError | undefined {
+    return this.table.whyNoLease(job);
   }
 
   /** Why this replica cannot store the CIB; undefined if it can. */
@@ -161,7 +168,7 @@ export class Core {
         continue;
       }
       if (entry.kind === 'confirmed') {
-        this.slot.clear(effects);
+        this.table.clear(effects);
         continue;
       }
       if (entry.kind === 'custodians') {
@@ -169,18 +176,18 @@ export class Core {
         if (this.journal !== 'interrupted') effects.push(entry);
         continue;
       }
-      if (entry.kind === 'request' && this.slot.answer(entry, effects)) continue;
+      if (entry.kind === 'request' && this.table.answer(entry, effects)) continue;
       if (entry.kind === 'install') this.install(entry, effects);
       if (entry.kind === 'request' || entry.kind === 'install') this.performing = entry;
-      const pending = this.trial;
-      effects.push(pending ? { kind: 'perform', entry, pending } : { kind: 'perform', entry });
+      const { trial: pending, leases } = this;
+      effects.push({ kind: 'perform', entry, ...(pending && { pending }), ...(leases.length > 0 && { leases }) });
     }
   }
 
   private install({ document, sequence, term }: Extract<Entry, { kind: 'install' }>, effects: Effect[]): void {
     effects.push(...(this.contest?.lose() ?? []));
     this.begin(sequence - 1, term, effects);
-    this.slot.install(document.pending, sequence, effects);
+    this.table.install(document, sequence, effects);
   }
 
   private begin(sequence: number, term: number, effects: Effect[]): void {
@@ -206,13 +213,13 @@ export class Core {
       this.appended = sequence;
       this.unsavedBytes += change.payload.length;
       if (change.configuration) this.unsavedSince ??= now;
-      this.slot.record(job, sequence, result, effects);
+      this.table.record(job, sequence, result, effects);
       const kind = !change.configuration && change.isRoutine ? 'defer' : 'append';
       if (this.journal !== 'interrupted') effects.push({ kind, sequence, payload: change.payload });
     }
     this.publish(entry, job, result, effects);
     // End the trial now, at the same position in the message order on all nodes. The time of the commit varies by node.
-    this.slot.conclude(job, result, effects);
+    this.table.conclude(job, result, effects);
     if (this.isCheckpointDue(now)) this.checkpoint(effects);
   }
 
@@ -291,6 +298,7 @@ export class Core {
     this.journal = 'resumed';
     // Rewrite the stored unconfirmed change, which may have been confirmed during the interruption.
     effects.push({ kind: 'pending', pending: this.trial });
+    this.table.restore(effects);
     if (this.custodians) effects.push({ kind: 'custodians', custodians: this.custodians });
     this.checkpoint(effects);
   }

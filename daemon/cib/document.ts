@@ -18,13 +18,16 @@ import { RepeatedTag } from '../../cib/xml/repeated-tag.js';
 import { openTag, serialize, serializePretty, serializeTo } from '../../cib/xml/serialize.js';
 import type { Log } from '../../lib/os/logging/log.js';
 import type { Lineage } from '../../lib/store/entry.js';
+import type { Lease } from '../../lib/store/leases.js';
 import { type PendingConfirmation, ROLLBACK } from '../../lib/store/pending-confirmation.js';
-import { changePayload, signature } from '../../lib/store/record.js';
+import { changePayload, signature, versionText } from '../../lib/store/record.js';
 import type { Terms } from '../../lib/store/recovery.js';
 import type { SecretSet } from '../../lib/store/secret-sets.js';
 import type { FrozenDocument } from './checkpoint.js';
 import type { CommittedUpdate, Performed } from './effects.js';
 import { daemonEnvironment, Validation } from './environment.js';
+import { describeLease } from './lease-query.js';
+import { takesLease } from './lease-steps.js';
 import type { DocumentState, Job, RequestEntry } from './ordering.js';
 import { provenanceOf, type Rank, rankAfter } from './rank.js';
 import type { Received } from './replication/events.js';
@@ -32,7 +35,6 @@ import type { ReplicaDocument } from './replication/message.js';
 import { adoptStatus } from './running-status.js';
 import { afterEdit, answerSecrets, changeOfSecrets, newSet } from './secrets/requests.js';
 import { SerializedCache } from './serialized-cache.js';
-import { describeTrial } from './trial-query.js';
 
 /** Serialise a CIB for a checkpoint. Most pieces come from the cache. */
 function frozenCopy(
@@ -116,12 +118,19 @@ export class LiveDocument {
   }
 
   /** Perform a request. A bug in an operation fails only that request, and leaves the document unchanged. */
-  perform(entry: RequestEntry, pending: PendingConfirmation | undefined): Performed | Promise<Performed> {
+  perform(
+    entry: RequestEntry,
+    pending: PendingConfirmation | undefined,
+    leases: readonly Lease[] = [],
+  ): Performed | Promise<Performed> {
     const { request } = entry.job;
     if (request.operation === 'secret') return this.performSecret(entry);
     if (request.operation === 'ping')
       return { kind: 'ok', version: this.cib.version, output: [serializePretty(this.pong(entry))], change: undefined };
-    if (request.operation === 'trial') return this.answerTrial(entry.job, pending);
+    if (request.operation === 'trial') {
+      const named = leases.find(({ version }) => versionText(version) === request.lease?.revision);
+      return this.answerTrial(entry.job, named ?? pending);
+    }
     return this.performRequest(entry, request);
   }
 
@@ -170,13 +179,18 @@ export class LiveDocument {
     this.term = term;
     this.isNewerEdit = false;
     this.secrets = document.secrets;
-    return this.buildResult({ version: this.cib.version, from, edits: editor }, { origin: CLUSTER }, now, {
-      configurationTerm,
-      lineage,
-    });
+    return this.buildResult(
+      { version: this.cib.version, from, edits: editor },
+      { operation: 'sync', origin: CLUSTER },
+      now,
+      {
+        configurationTerm,
+        lineage,
+      },
+    );
   }
 
-  state(sequence: number, pending: PendingConfirmation | undefined): DocumentState {
+  state(sequence: number, pending: PendingConfirmation | undefined, leases: readonly Lease[] = []): DocumentState {
     const { version } = this.cib;
     const { configurationTerm, lineage } = this.rank;
     const hash = this.hashText();
@@ -192,6 +206,7 @@ export class LiveDocument {
       quorateEpoch,
       secretSet: this.secrets?.id ?? '',
       hasTrial: pending !== undefined,
+      leases: leases.map((lease) => `${versionText(lease.version)}@${lease.deadline}`).join(' '),
       hasTickets: this.cib.root.child('status')?.child('tickets') !== undefined,
       provenance: {
         ...provenanceOf(this.cib.root, this.rank, quorateEpoch),
@@ -227,7 +242,7 @@ export class LiveDocument {
       change: undefined,
     });
     if (!pending) return answer();
-    const describe = (access?: Access): Performed => answer(describeTrial(this.cib.root, pending, request, access));
+    const describe = (access?: Access): Performed => answer(describeLease(this.cib.root, pending, request, access));
     const access = request.origin ? accessOf(this.cib, request.origin, now) : Promise.resolve(undefined);
     return access.then(describe).catch((error) => this.errorResult(error));
   }
@@ -304,13 +319,9 @@ export class LiveDocument {
     return this.options(now).get('no-quorum-policy')?.toLowerCase() === 'ignore';
   }
 
-  private buildResult(
-    outcome: OperationOutput,
-    { origin, confirmWithin, trial }: Pick<Request, 'origin' | 'confirmWithin' | 'trial'>,
-    now: number,
-    rank: Rank | undefined,
-  ): Performed {
+  private buildResult(outcome: OperationOutput, request: Request, now: number, rank: Rank | undefined): Performed {
     const { version, from, output, edits } = outcome;
+    const { origin, confirmWithin, lease } = request;
     const whole = output === this.cib.root;
     const text = output && (whole ? this.serialized.document() : [serializePretty(output)]);
     if (!edits) return { kind: 'ok', version, output: text, change: undefined };
@@ -328,9 +339,11 @@ export class LiveDocument {
       isRoutine: rank === undefined && isFromDaemon,
       changesTickets: !isFromDaemon && /[/<]tickets\b/.test(patch),
       inverse: undo,
-      after: confirmWithin === undefined ? undefined : serialize(configurationOf(this.cib.root)),
+      after: takesLease(request) ? serialize(configurationOf(this.cib.root)) : undefined,
       status:
-        trial?.owner === undefined ? undefined : serialize(this.cib.root.child('status') ?? new Element('status')),
+        confirmWithin === undefined || lease?.owner === undefined
+          ? undefined
+          : serialize(this.cib.root.child('status') ?? new Element('status')),
     };
     return { kind: 'ok', version, output: text, change };
   }

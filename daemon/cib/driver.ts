@@ -2,7 +2,7 @@ import { needsAcl } from '../../cib/acl/acl.js';
 import { Cib } from '../../cib/document/cib.js';
 import { FAILED_ROLLBACK, type FailedRollback, failureNotice } from '../../cib/document/trial.js';
 import type { OperationOutput } from '../../cib/operations/perform.js';
-import type { Request, TrialRequest } from '../../cib/operations/request.js';
+import type { LeaseRequest, Request } from '../../cib/operations/request.js';
 import { endsTrial, isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
@@ -13,6 +13,7 @@ import type { HistoryRange, Interest, JournalEntry } from '../../lib/clients/cib
 import { encodeFrame, FRAME } from '../../lib/ipc/frame.js';
 import { readCustodians, writeCustodians } from '../../lib/store/custodians.js';
 import { verbOf } from '../../lib/store/entry.js';
+import { type Lease, readLeases, writeLeases } from '../../lib/store/leases.js';
 import { type PendingConfirmation, readPending, writePending } from '../../lib/store/pending-confirmation.js';
 import { recover } from '../../lib/store/recovery.js';
 import { secretSetName } from '../../lib/store/secret-sets.js';
@@ -23,13 +24,13 @@ import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effe
 import { fencingStateOf } from './fencing-state.js';
 import { Interests } from './interests.js';
 import { LateEdit, loadEditMerge } from './late-edit.js';
+import { asRollbackOf, isFinalWrite } from './lease-steps.js';
+import { LeaseWatch } from './lease-watch.js';
 import { MAX_NOTICES, NoticeFile, type NoticeKind } from './notice-file.js';
 import { type Job, NO_CLIENT, type OpenOrdering, type Ordering } from './ordering.js';
 import { SecretsDriver, type SecretsHost } from './secrets/driver.js';
 import { SetStorage } from './secrets/storage.js';
 import { storageNotices } from './storage-notices.js';
-import { asRollbackOf, isFinalWrite } from './trial-steps.js';
-import { TrialWatch } from './trial-watch.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 const NOT_OVERRULED = 'This partition has no quorum, so it cannot give up the changes of the other nodes';
@@ -50,8 +51,8 @@ const FAILED_ROLLBACKS: NoticeKind<FailedRollback> = {
 export interface CibHost extends Omit<WriterOptions, 'historyBytes'>, SecretsHost {
   readonly settings: Settings & { readonly historyBytes: number };
   readonly openOrdering: OpenOrdering;
-  /** Runs the process that rolls a trial back, until it exits. */
-  runRollback(): Promise<void>;
+  /** Runs the process that reverts a lease, until it exits. */
+  runRollback(revision: string): Promise<void>;
 }
 
 /** The recipient of replies. Calls after it has disconnected have no effect. */
@@ -70,7 +71,7 @@ export class Driver {
   private readonly core: Core;
   private readonly dropped: Losses;
   private readonly failedRollbacks: NoticeFile<FailedRollback>;
-  private readonly watch: TrialWatch;
+  private readonly watch: LeaseWatch;
   private readonly secrets: SecretsDriver;
   private secretSets!: SetStorage;
   private ordering!: Ordering;
@@ -92,11 +93,12 @@ export class Driver {
     private readonly document: LiveDocument,
     sequence: number,
     pending: PendingConfirmation | undefined,
+    leases: readonly Lease[],
   ) {
-    this.core = new Core(host.settings, sequence, pending);
+    this.core = new Core(host.settings, sequence, pending, leases);
     this.dropped = new Losses(host);
     this.failedRollbacks = new NoticeFile(FAILED_ROLLBACKS, host);
-    this.watch = new TrialWatch(host.now());
+    this.watch = new LeaseWatch(host.now());
     this.secrets = new SecretsDriver(host, document.secrets !== undefined, () => ({
       document,
       ordering: this.ordering,
@@ -119,7 +121,8 @@ export class Driver {
     const pending = await readPending(files, directory, sequence);
     const custodians = await readCustodians(files, directory, terms.term);
     const document = new LiveDocument(new Cib(root), terms, log, secrets);
-    const driver = new Driver(host, document, sequence, pending);
+    const leases = await readLeases(files, directory, sequence, document.version);
+    const driver = new Driver(host, document, sequence, pending, leases);
     driver.rejected = recovered.rejected;
     await driver.dropped.load();
     await driver.failedRollbacks.load();
@@ -150,8 +153,8 @@ export class Driver {
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.host.now() };
     const { operation } = request;
-    if (this.core.isSlotReserved(job))
-      this.refuse(job, new CibError('EBUSY', "an administrator's commit with confirmation is pending"));
+    const refusal = this.core.whyNoLease(job);
+    if (refusal) this.refuse(job, refusal);
     else if (request.secret) this.secrets.submit(job);
     else if (operation === 'follow') this.nameOwner(client, id);
     else if (request.options?.overrulesAbsent) this.overrule(job);
@@ -197,19 +200,20 @@ export class Driver {
     this.flush();
   }
 
-  private submitStep(trial: TrialRequest): void {
-    this.submit(NO_CLIENT, 0, { operation: 'rollback', trial, origin: ORIGIN });
+  private submitStep(lease: LeaseRequest): void {
+    this.submit(NO_CLIENT, 0, { operation: 'rollback', lease, origin: ORIGIN });
   }
 
-  private watchTrial(pending: PendingConfirmation): void {
+  private watchLeases(): void {
     const { host, watch } = this;
-    const effect = watch.tick(pending, this.ordering, host.now());
-    if (effect?.kind === 'step') this.submitStep(effect.trial);
-    if (effect?.kind !== 'start') return;
-    void host
-      .runRollback()
-      .catch((error: Error) => host.log('error', `Could not start the rollback: ${error.message}`))
-      .then(() => watch.ended());
+    for (const effect of watch.tick(this.core, this.ordering, host.now())) {
+      if (effect.kind === 'step') this.submitStep(effect.lease);
+      else
+        void host
+          .runRollback(effect.revision)
+          .catch((error: Error) => host.log('error', `Could not start the rollback: ${error.message}`))
+          .then(() => watch.ended(effect.revision));
+    }
   }
 
   subscribe(client: number, interest?: Interest): void {
@@ -221,10 +225,9 @@ export class Driver {
     this.clients.delete(client);
     this.interests.forget(client);
     this.step({ kind: 'gone', client });
-    const { trial } = this.core;
-    const loss = this.watch.gone(client) && trial && this.watch.localLoss(trial, this.ordering.node);
+    const losses = this.watch.gone(client, this.core);
     // A client can be evicted in the middle of a step. The next tick then reports it.
-    if (loss && !this.onIdle && this.events.length === 0) this.submitStep(loss);
+    if (!this.onIdle && this.events.length === 0) for (const loss of losses) this.submitStep(loss);
   }
 
   tick(): void {
@@ -245,8 +248,7 @@ export class Driver {
     const { leads, peers, isStalled } = this.ordering;
     for (const job of this.postponed.splice(0)) this.ordering.submit(job);
     this.step({ kind: 'tick', now: this.host.now(), isStalled });
-    const { trial } = this.core;
-    if (trial && peers) this.watchTrial(trial);
+    if (peers) this.watchLeases();
     if (peers && this.rejected) {
       this.dropped.recordRejected(this.rejected, this.document.element, peers.self);
       this.rejected = undefined;
@@ -325,6 +327,7 @@ export class Driver {
     const frozen = this.document.freeze(boot, hasFailed ? this.performed : this.writer.lastStored);
     // A CIB that is stored without its trial would count as confirmed.
     if (hasFailed) await writePending(files, directory, this.core.trial);
+    if (hasFailed) await writeLeases(files, directory, { version: this.version, leases: this.core.leases });
     const { secrets } = this.document;
     if (secrets) await this.secretSets.write(secrets);
     await this.writer.save(frozen);
@@ -394,6 +397,9 @@ export class Driver {
       case 'pending':
         this.writer.append({ pending: effect.pending });
         return;
+      case 'leases':
+        this.storeLeases(effect.leases);
+        return;
       case 'custodians':
         this.writer.append({ run: () => writeCustodians(this.host.files, this.host.directory, effect.custodians) });
         return;
@@ -412,6 +418,11 @@ export class Driver {
     }
   }
 
+  private storeLeases(leases: readonly Lease[]): void {
+    const stored = { version: this.version, leases };
+    this.writer.append({ run: () => writeLeases(this.host.files, this.host.directory, stored) });
+  }
+
   private append({ record, sequence, payload }: Extract<Effect, { kind: 'append' }>): void {
     this.secretSets.beforeRecord(this.document.secrets);
     this.writer.append({ ...(record !== undefined && { kind: record }), sequence, payload });
@@ -423,7 +434,7 @@ export class Driver {
     return client;
   }
 
-  private perform({ entry, pending }: Extract<Effect, { kind: 'perform' }>): void {
+  private perform({ entry, pending, leases }: Extract<Effect, { kind: 'perform' }>): void {
     const report = (result: Performed) => {
       if (result.kind === 'ok' && result.change?.configuration) this.writer.markEnd();
       this.step({ kind: 'performed', result, now: this.host.now() });
@@ -434,7 +445,7 @@ export class Driver {
     };
     switch (entry.kind) {
       case 'describe':
-        this.ordering.described(this.document.state(this.performed, pending));
+        this.ordering.described(this.document.state(this.performed, pending, leases));
         return;
       case 'discard-secrets':
         this.secrets.discard(entry.files);
@@ -442,7 +453,7 @@ export class Driver {
         this.document.secrets = undefined;
         return;
       case 'capture':
-        this.ordering.captured(entry.sequence, { ...this.document.capture(), pending });
+        this.ordering.captured(entry.sequence, { ...this.document.capture(), pending, leases });
         return;
       case 'install': {
         this.performed = entry.sequence;
@@ -457,7 +468,7 @@ export class Driver {
       }
       case 'request': {
         if (entry.sequence !== undefined) this.performed = entry.sequence;
-        const result = this.document.perform(entry, pending);
+        const result = this.document.perform(entry, pending, leases);
         if (!(result instanceof Promise)) {
           report(result);
           return;

@@ -3,6 +3,7 @@ import type { Version } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
 import type { Custodians } from '../../lib/store/custodians.js';
+import type { Lease } from '../../lib/store/leases.js';
 import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
 import type { Entry, Job, Ordered } from './ordering.js';
 
@@ -18,9 +19,9 @@ export interface CommittedUpdate {
   readonly changesTickets?: boolean;
   /** The inverse patchset, for a configuration change. */
   readonly inverse: string | undefined;
-  /** The CIB afterwards, without status, if the change has to be confirmed. */
+  /** The CIB afterwards, without status, if the change takes a lease. */
   readonly after?: string | undefined;
-  /** The status section, if that change has an owner. */
+  /** The status section, if that change is a trial with an owner. */
   readonly status?: string | undefined;
 }
 
@@ -59,6 +60,8 @@ export type Effect =
       readonly entry: Exclude<Entry, { kind: 'begin' | 'confirmed' | 'custodians' }>;
       /** The unconfirmed change at this position in the message order. */
       readonly pending?: PendingConfirmation;
+      /** The other leases there. */
+      readonly leases?: readonly Lease[];
     }
   /** Append a journal record. The default kind is a change. */
   | { readonly kind: 'append'; readonly record?: number; readonly sequence: number; readonly payload: string }
@@ -87,6 +90,8 @@ export type Effect =
   | { readonly kind: 'checkpoint'; readonly sequence: number }
   /** Store the unconfirmed change, or delete the stored one if undefined. */
   | { readonly kind: 'pending'; readonly pending: PendingConfirmation | undefined }
+  /** Store the other leases, with the version of the document. */
+  | { readonly kind: 'leases'; readonly leases: readonly Lease[] }
   | { readonly kind: 'custodians'; readonly custodians: Custodians }
   /** Submit a change that gives the CIB the rank of the present term. */
   | { readonly kind: 'bump' }

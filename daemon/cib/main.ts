@@ -50,10 +50,10 @@ const runsNode = (env: NodeJS.ProcessEnv): boolean => isLaunched(env) || isLab(e
 const isEncrypted = async (cluster: Membership): Promise<boolean> =>
   encryptionOf(await runningTotem((key) => cluster.value(key))).hasCipher;
 
-async function runRollback(socket: string): Promise<void> {
+async function runRollback(socket: string, revision: string): Promise<void> {
   const { startDaemon } = await import('../../lib/os/processes/subdaemon.js');
   const environment = { ...process.env, PCMK_cib_socket: socket };
-  await new Promise((resolve) => startDaemon(ROLLBACK_PROGRAM, resolve, { environment }));
+  await new Promise((resolve) => startDaemon(ROLLBACK_PROGRAM, resolve, { args: [revision], environment }));
 }
 
 /**
@@ -95,7 +95,7 @@ export async function runDaemon(args: readonly string[]): Promise<number> {
       log,
       now: Date.now,
       pause: yieldToEventLoop,
-      runRollback: () => runRollback(socket),
+      runRollback: (revision) => runRollback(socket, revision),
       secretDirectory: runsNode(process.env) ? SecretFiles.of(process.env) : undefined,
       isEncrypted: cluster && !cluster.isAlwaysPrivate ? () => isEncrypted(cluster) : undefined,
       openOrdering: cluster

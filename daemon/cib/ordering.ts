@@ -87,6 +87,8 @@ export interface DocumentState {
   readonly quorateEpoch: number;
   /** A change awaits confirmation. */
   readonly hasTrial: boolean;
+  /** Identifies the other leases. */
+  readonly leases?: string;
   readonly hasTickets: boolean;
   readonly provenance: Provenance;
   /** The id of the set of secrets; empty if there is none. */

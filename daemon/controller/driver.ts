@@ -26,7 +26,6 @@ import { type OptionHost, OptionReader } from './cib/option-reader.js';
 import { isOverwriting } from './cib/overwritten.js';
 import { CibProgress } from './cib/progress.js';
 import { readStandby } from './cib/read-standby.js';
-import { releaseHolds } from './cib/release-holds.js';
 import { readRequest } from './clients/permission.js';
 import { type RequestResult, resultOf } from './clients/requests.js';
 import { Controller } from './core.js';
@@ -312,7 +311,6 @@ export class ControllerDriver implements DaemonService {
       case 'ping':
       case 'schedule':
       case 'fence':
-      case 'release-holds':
         this.executeForDc(effect);
         return;
       case 'attributes':
@@ -342,8 +340,7 @@ export class ControllerDriver implements DaemonService {
     }
   }
 
-  private executeForDc(effect: Extract<ControllerEffect, Ticket | { kind: 'release-holds' }>): void {
-    const { cib, log } = this.host;
+  private executeForDc(effect: Extract<ControllerEffect, Ticket>): void {
     const { post } = this.machine;
     if (effect.kind === 'dc-write')
       this.write(effect.request, (error) => post({ kind: 'dc-written', ...ticketOf(effect), error }));
@@ -352,8 +349,7 @@ export class ControllerDriver implements DaemonService {
         post({ kind: 'pinged', ...ticketOf(effect) }),
       );
     else if (effect.kind === 'schedule') this.background(this.schedule(ticketOf(effect), effect.assumed));
-    else if (effect.kind === 'fence') this.background(this.fence(effect));
-    else this.background(this.attempt('end an abandoned restart', () => releaseHolds(cib, effect.tokens, log)));
+    else this.background(this.fence(effect));
   }
 
   private applyStartState(effect: StartStateEffect): void {

@@ -98,8 +98,6 @@ export type ControllerEffect =
   /** Whether the CIB reports the daemons' status changes, which only the DC needs. */
   | { readonly kind: 'watch-status'; readonly isOn: boolean }
   | (Ticket & { readonly kind: 'dc-write'; readonly request: Request })
-  /** End the restarts whose holds have these tokens. */
-  | { readonly kind: 'release-holds'; readonly tokens: readonly string[] }
   /** Check that the local CIB manager and fencer respond. */
   | (Ticket & { readonly kind: 'ping' })
   /** Calculate a transition from the CIB as it is after all earlier writes, and with the `assumed` changes. */

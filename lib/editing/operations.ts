@@ -30,6 +30,7 @@ export {
   relocateAll,
   relocatedRelatives,
 } from './locations/relocate.js';
+export { TemporaryConstraints, withoutLocations } from './locations/temporary.js';
 export { banLines, lifetimeLines } from './locations/text.js';
 export { checksOf, checksRemark } from './operations/cleanup/checks.js';
 export { type Cleanup, cleanup } from './operations/cleanup/cleanup.js';

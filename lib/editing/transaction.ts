@@ -74,7 +74,7 @@ export class Transaction<Staged extends Edits = Edits> {
   /** @throws CibError with nothing changed: a refusal, `Conflicting`, `PlanRefused`, or what the reviewer throws */
   async commit(reviewer: Reviewer = {}): Promise<Committed> {
     const { client, change, settings } = this;
-    const execution = new Execution(client, change, settings, reviewer, false);
+    const execution = new Execution(settings.leases?.covering(client) ?? client, change, settings, reviewer, false);
     const version = await execution.run().catch(async (error: unknown) => {
       await change.failed?.();
       throw error;

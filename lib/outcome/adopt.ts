@@ -1,4 +1,4 @@
-/** Rolls back a trial that another process has made, from what the cluster has kept of it. */
+/** Reverts a lease that another process has made, from what the cluster has kept of it. */
 
 import type { Trial } from '../../cib/document/trial.js';
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
@@ -8,8 +8,9 @@ import { CibError, ignoreCode } from '../../cib/result/error.js';
 import { POLL_INTERVAL_MS, realSleep } from '../clients/cib/changes.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { queryCib } from '../clients/cib/find.js';
+import { urgent } from '../clients/cib/forced.js';
 import { versionsOfTrial } from '../clients/cib/other-trial.js';
-import { pendingTrial, pendingTrialContent, type TrialContent } from '../clients/cib/trial.js';
+import { leaseContent, pendingTrial, type TrialContent } from '../clients/cib/trial.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { changesSince, entryOf } from '../editing/journal.js';
 import { resourcesInFlight, Stopwatch, waitUntil } from '../waiting/waiting.js';
@@ -54,36 +55,40 @@ export async function rollBackNow(
   context: FollowerContext,
 ): Promise<TrialEnd | undefined> {
   if ('after' in trial) return adopt(client, trial, context, 'requested', rollBack);
-  await client.call({ operation: 'rollback', trial: { step: 'claim', revision: trial.revision } });
+  await client.call({ operation: 'rollback', lease: { step: 'claim', revision: trial.revision } });
   return undefined;
 }
 
 /** Without a DC, only the CIB manager's refusal shows that quorum is missing. */
-async function rollBackUnattended(rollback: Rollback): Promise<TrialEnd> {
+async function rollBackUnattended(rollback: Rollback, isPlain: boolean): Promise<TrialEnd> {
   const { sleep = realSleep } = rollback.waiter;
   for (; ; await sleep(POLL_INTERVAL_MS)) {
-    const attempt = rollBack({ ...rollback, recover: undefined, isPlain: true, lacksController: true });
+    const attempt = rollBack({ ...rollback, recover: undefined, isPlain, lacksController: true });
     const end = await attempt.catch(ignoreCode('no_quorum'));
     if (end) return end;
   }
 }
 
 /**
- * The cluster's rollback.
+ * The cluster's rollback of the lease of a revision.
  * @param lacksController the CIB manager runs without the other daemons, so there is no DC to wait for
- * @returns undefined if another process has ended or claimed the trial meanwhile
+ * @returns undefined if another process has ended or claimed the lease meanwhile
  */
 export async function rollBackOverdue(
   client: CibClient,
+  revision: string,
   context: FollowerContext,
   lacksController = false,
 ): Promise<TrialEnd | undefined> {
-  const trial = await pendingTrialContent(client);
+  const trial = await leaseContent(client, revision);
   if (!trial || trial.deadline > context.now().getTime()) return undefined;
   const reason = trial.stage === 'followed' ? 'not confirmed in time' : 'its command has ended';
-  const isDue = async (): Promise<boolean> => (await pendingTrial(client))?.revision === trial.revision;
+  const isDue = async (): Promise<boolean> => (await pendingTrial(client))?.revision === revision;
+  const isTrial = await isDue();
   return adopt(client, trial, context, reason, async (rollback, follower) => {
-    if (lacksController) return rollBackUnattended(rollback);
+    // The command's own release would wait for no DC, action or fencing either.
+    if (!isTrial) return rollBackUnattended({ ...rollback, client: urgent(client) }, false);
+    if (lacksController) return rollBackUnattended(rollback, true);
     const fencing = new Stopwatch(context);
     const last = await waitUntil(client, { ...context, timeoutMs: Number.POSITIVE_INFINITY }, async (read) => {
       const cluster = await read();
@@ -98,5 +103,5 @@ export async function rollBackOverdue(
     if (!(await isDue())) return undefined;
     const stopTimeoutMs = canAct(last) ? undefined : last.options.fencingTimeoutMs;
     return rollBack({ ...rollback, isPlain: !follower, stopTimeoutMs });
-  }).catch(ignoreCode('EALREADY'));
+  }).catch(ignoreCode('EALREADY', 'ENXIO'));
 }

@@ -1,4 +1,4 @@
-/** The one procedure by which a client or the cluster rolls a trial back. See docs/design/outcome.md. */
+/** The one procedure by which a client or the cluster reverts a trial or another lease. See docs/design/outcome.md. */
 
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
@@ -9,16 +9,17 @@ import { lacksQuorum } from '../../cib/cluster/quorum.js';
 import { withoutEndedHolds } from '../../cib/merge/holds.js';
 import { invertRenames } from '../../cib/merge/recorded.js';
 import { type Overlap, overlapOf } from '../../cib/merge/revert.js';
-import type { TrialRequest, Version } from '../../cib/operations/request.js';
+import type { LeaseRequest, Version } from '../../cib/operations/request.js';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
 import { queryCib } from '../clients/cib/find.js';
 import { withCall } from '../clients/cib/forced.js';
-import { ownerName, pendingTrial, rollbackComment } from '../clients/cib/trial.js';
+import { ownerName, pendingTrial, rollbackComment, supersededConstraints } from '../clients/cib/trial.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { revisionOf } from '../editing/journal.js';
+import { withoutLocations } from '../editing/operations.js';
 import { type RemovalPolicy, Transaction } from '../editing/transaction.js';
 import type { Edits } from '../editing/workspace.js';
 import { activeNodes, isBlocked } from '../services/presence.js';
@@ -89,8 +90,8 @@ export async function rollBack(rollback: Rollback): Promise<TrialEnd> {
   return recovery ?? { state: 'rolled-back', ...(kept.length > 0 && { kept }), problems: [] };
 }
 
-const record = ({ client, version }: Rollback, trial: TrialRequest): Promise<unknown> =>
-  client.call({ operation: 'rollback', trial: { ...trial, revision: revisionOf(version) } });
+const record = ({ client, version }: Rollback, lease: LeaseRequest): Promise<unknown> =>
+  client.call({ operation: 'rollback', lease: { ...lease, revision: revisionOf(version) } });
 
 const blockingIn = (cib: Element): string[] =>
   configuredPrimitives(cib).flatMap((each) =>
@@ -133,7 +134,7 @@ async function revert(rollback: Rollback): Promise<string[]> {
   const revision = revisionOf(version);
   // The merge asks the journal for the renames since the version of its base.
   const base = withStatus(edits.cib, undefined).set('epoch', String(version.epoch)).set('num_updates', '0');
-  const cib = withoutEndedHolds(edits.base, edits.cib);
+  const cib = withoutLocations(withoutEndedHolds(edits.base, edits.cib), await supersededConstraints(client, revision));
   const renames = invertRenames(edits.renames ?? []);
   const inverse: Edits = { base, cib, renames, purpose: isPlain ? 'rollback' : 'undo' };
   const note = { comment: `${rollbackComment(revision)}${reason}` };
@@ -143,8 +144,8 @@ async function revert(rollback: Rollback): Promise<string[]> {
     if (request.note?.comment !== note.comment) return client.call(request);
     // Also before the write's dry run, which precedes any stop.
     await refuseIfUnsafe(client, wanted, waiter.now().getTime());
-    const trial: TrialRequest = { step: 'end', revision, overlap: overlapText(overlap) };
-    return client.call(isPlain ? { ...request, trial } : request);
+    const lease: LeaseRequest = { step: 'end', revision, overlap: overlapText(overlap) };
+    return client.call(isPlain ? { ...request, lease } : request);
   });
   await new Transaction(checked, inverse, {
     now: waiter.now,

@@ -1,28 +1,11 @@
 import type { Overlap } from '../../cib/merge/revert.js';
-import type { Origin, Version } from '../../cib/operations/request.js';
+import type { Origin } from '../../cib/operations/request.js';
 import { type Files, replaceFile } from '../os/fs/files.js';
 import { readHistory } from './journal.js';
+import type { Lease } from './leases.js';
 
-/** A change that is rolled back unless it is confirmed in time. */
-export interface PendingConfirmation {
-  /** The change's sequence number. */
-  readonly sequence: number;
-  readonly version: Version;
-  /** Milliseconds since 1970-01-01 UTC. */
-  readonly deadline: number;
-  /** The inverse patchset. */
-  readonly inverse: string;
-  /** The CIB just after the change, without status. Absent if a daemon of protocol version 1 recorded the change. */
-  readonly after?: string | undefined;
-  /** The author, who may confirm it. */
-  readonly user: string;
-  /** Absent for a plain trial whose rollback has not begun. See docs/design/outcome.md. */
-  readonly stage?: 'followed' | 'reverting' | undefined;
-  /** The connection that follows or reverts it, unless that is lost. */
-  readonly owner?: string | undefined;
-  /** The status section when a followed change was made. */
-  readonly status?: string | undefined;
-}
+/** The lease of the trial: a change that is rolled back unless it is confirmed in time. */
+export type PendingConfirmation = Lease;
 
 /** The client name of a rollback in the journal. */
 export const ROLLBACK = 'rollback';

@@ -89,7 +89,7 @@ export function asTrialOfLine(session: Session, request: Request): Request {
   if (request.confirmWithin === undefined || !session.options.rollbackOnFailure) return request;
   const { owner } = session.change;
   const confirmWithin = request.confirmWithin + (session.options.soakMs ?? 0);
-  return { ...request, confirmWithin, ...(owner !== undefined && { trial: { owner } }) };
+  return { ...request, confirmWithin, ...(owner !== undefined && { lease: { owner } }) };
 }
 
 /** How the outcome of a change is reported. */

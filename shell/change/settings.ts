@@ -60,7 +60,7 @@ export async function transactionSettings(
     checks: { ...(await checkSettings(session)), statedClusterName: options.statedClusterName },
     acceptsErrors: force,
     withoutQuorum: force,
-    removal: { waiter: await waiterOf(session), force, confirmWithin: trial && confirmWithin },
+    removal: { waiter: await waiterOf(session), force },
     confirmWithin,
     note: options.note,
     test: await testGateFor(session, options.test),

@@ -36,7 +36,7 @@ export async function startCib(
   pid: number,
   log: (text: string) => void,
   health: DiskHealth = new DiskHealth(),
-  runRollback: (driver: Driver) => Promise<void> = () => Promise.reject(new Error('not simulated')),
+  runRollback: (driver: Driver, revision: string) => Promise<void> = () => Promise.reject(new Error('not simulated')),
   secretDirectory?: SecretDirectory,
 ): Promise<SimulatedCib> {
   const wait = (longest: number) => new Promise<void>((resolve) => host.after(random.between(0, longest), resolve));
@@ -48,7 +48,7 @@ export async function startCib(
     log: (level, text) => log(`${level}: ${text}`),
     now: host.clock.now,
     pause: () => wait(0),
-    runRollback: () => runRollback(driver),
+    runRollback: (revision) => runRollback(driver, revision),
     secretDirectory,
     openOrdering: clusterOrdering(
       membership,

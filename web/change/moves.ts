@@ -15,6 +15,7 @@ import {
   MoveRefused,
   relocateAll,
   type State,
+  type TemporaryConstraints,
 } from '../../lib/editing/operations.js';
 import { Transaction } from '../../lib/editing/transaction.js';
 import type { Edits } from '../../lib/editing/workspace.js';
@@ -100,16 +101,23 @@ export async function startMove(move: Move, state: State): Promise<CheckedMove> 
  * Waits for the move, and removes its constraint.
  * @returns the problems
  */
-export async function finishMove(move: Move, checked: CheckedMove, requester: Requester): Promise<string[]> {
+export async function finishMove(
+  move: Move,
+  checked: CheckedMove,
+  temporary: TemporaryConstraints,
+  requester: Requester,
+): Promise<string[]> {
   const { client, id } = move;
   const removed = await waitForIdle(client, waiterOf(requester))
     .then(() =>
-      clearMove(move, checked, (edits) => new Transaction(client, edits, operationSettings(requester)).commit()),
+      clearMove(move, checked, temporary, (edits) =>
+        new Transaction(client, edits, operationSettings(requester)).commit(),
+      ),
     )
     .catch((error: unknown) => {
-      if (!(error instanceof CibError)) throw error;
+      if (!(error instanceof MoveRefused)) throw error;
       const left = `The constraint stays until \`pcs resource clear ${id}\`.`;
-      throw new CibError(error.code, error instanceof MoveRefused ? mayReturn(id) : error.message, {}, [left]);
+      throw new CibError(error.code, mayReturn(id), {}, [left]);
     });
   return removed ? [] : [`${id} did not move, and its constraint was removed.`];
 }

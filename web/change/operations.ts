@@ -18,7 +18,14 @@ import { localDaemons } from '../../lib/command/daemons.js';
 import { checkHold, restartResources } from '../../lib/editing/holds.js';
 import type { Impact } from '../../lib/editing/impact.js';
 import { planOnNodes } from '../../lib/editing/impact.js';
-import { cleanup, nodeNamedIn, type Operation, resourceNamed, type State } from '../../lib/editing/operations.js';
+import {
+  cleanup,
+  nodeNamedIn,
+  type Operation,
+  resourceNamed,
+  type State,
+  TemporaryConstraints,
+} from '../../lib/editing/operations.js';
 import { changeBy, errorOf, Transaction } from '../../lib/editing/transaction.js';
 import { activeNodes, type Goal, stateIn, unmanagedPart } from '../../lib/waiting/waiting.js';
 import { wordsOf } from './commands.js';
@@ -35,8 +42,8 @@ const FENCING_TIMEOUT_MS = 120_000;
 type Prepared = Awaited<ReturnType<Operation>> & {
   readonly notes?: readonly string[];
   readonly goals?: readonly Goal[];
-  /** Runs after the commit, and returns further problems. */
-  finish?(): Promise<readonly string[]>;
+  /** The commit is temporary. This runs after it, and returns further problems. */
+  finish?(temporary: TemporaryConstraints): Promise<readonly string[]>;
   /** What has gone wrong after the write, which a verdict explains better. */
   readonly problems?: readonly string[];
 };
@@ -59,7 +66,12 @@ const OPERATIONS: Readonly<Record<Exclude<OperationName, 'fence'>, Prepare>> = {
     const move = { client, id, node, promoted: false, strict: false, now: () => new Date(requester.now()) };
     const checked = await startMove(move, state);
     const notes = endedRelocations(checked, id).map((each) => `the move also deletes the constraint ${each}`);
-    return { cib: checked.cib, notes, goals: [checked.goal], finish: () => finishMove(move, checked, requester) };
+    return {
+      cib: checked.cib,
+      notes,
+      goals: [checked.goal],
+      finish: (temporary) => finishMove(move, checked, temporary, requester),
+    };
   },
   async restart({ cib, cluster }, { subject: id }, client, requester) {
     requireManaged(cluster, id);
@@ -148,19 +160,18 @@ export async function commitOperation(
     await fence(await targetOf(client, request, requester));
     return {};
   }
+  const temporary = new TemporaryConstraints(client, waiterOf(requester));
   let prepared: Prepared | undefined;
-  const change = await changeBy(
-    client,
-    async (cib) =>
-      (prepared = await OPERATIONS[name](
-        await checkedState(client, cib, request, requester),
-        request,
-        client,
-        requester,
-      )),
-  );
-  await new Transaction(client, change, { ...operationSettings(requester), ifPlan }).commit();
-  const late = (await prepared?.finish?.()) ?? [];
+  const change = await changeBy(client, async (cib) => {
+    prepared = await OPERATIONS[name](await checkedState(client, cib, request, requester), request, client, requester);
+    temporary.edits = { base: cib, cib: prepared.cib };
+    return prepared;
+  });
+  const late = await temporary.during(async () => {
+    const leases = prepared?.finish && temporary.leases;
+    await new Transaction(client, change, { ...operationSettings(requester), ifPlan, leases }).commit();
+    return (await prepared?.finish?.(temporary)) ?? [];
+  });
   return { problems: [...(prepared?.problems ?? []), ...late], goals: prepared?.goals ?? [] };
 }
 

@@ -1,4 +1,3 @@
-import type { Version } from '../../../cib/operations/request.js';
 import {
   byName,
   flag,
@@ -7,7 +6,6 @@ import {
   number,
   object,
   objectFor,
-  oneOf,
   text,
   type ValueOf,
   type ValuesOf,
@@ -15,27 +13,13 @@ import {
 } from '../../../lib/shape/shape.js';
 import { CUSTODIANS } from '../../../lib/store/custodians.js';
 import type { Lineage } from '../../../lib/store/entry.js';
-import type { PendingConfirmation } from '../../../lib/store/pending-confirmation.js';
+import { LEASE, VERSION } from '../../../lib/store/leases.js';
 import { type SecretSet, STORED_SECRETS } from '../../../lib/store/secret-sets.js';
-
-const VERSION = objectFor<Version>({ adminEpoch: number(), epoch: number(), numUpdates: number() });
 
 const LINEAGE = objectFor<Lineage>({
   lastChanges: byName(number()),
   quorateEpoch: maybe(number()),
   isEdited: maybe(flag()),
-});
-
-const PENDING_CONFIRMATION = objectFor<PendingConfirmation>({
-  sequence: number(),
-  version: VERSION,
-  deadline: number(),
-  inverse: text(),
-  after: maybe(text()),
-  user: text(),
-  stage: maybe(oneOf(['followed', 'reverting'])),
-  owner: maybe(text()),
-  status: maybe(text()),
 });
 
 /** Where a member's configuration comes from. */
@@ -65,6 +49,8 @@ const REPLICA_STATE = object({
   quorateEpoch: number(),
   /** A change awaits confirmation. */
   hasTrial: flag(),
+  /** Identifies its other leases. Absent if its build knows none. */
+  leases: maybe(text()),
   provenance: PROVENANCE,
   /** The last term that allowed changes while this replica was synchronised; 0 after a start. */
   establishedTerm: number(),
@@ -88,7 +74,9 @@ const REPLICA_DOCUMENT = object({
   /** The term in which its configuration was last changed. */
   configurationTerm: number(),
   lineage: maybe(LINEAGE),
-  pending: maybe(PENDING_CONFIRMATION),
+  /** The trial, and the other leases. */
+  pending: maybe(LEASE),
+  leases: maybe(listOf(LEASE)),
   secrets: maybe(objectFor<SecretSet>({ id: text(), secrets: STORED_SECRETS })),
 });
 export type ReplicaDocument = ValueOf<typeof REPLICA_DOCUMENT>;

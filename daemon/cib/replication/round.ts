@@ -172,7 +172,12 @@ function roleWithoutSecrets(
 
 function rolesOf(reports: ReadonlyMap<MemberKey, ReplicaState>, chosen: ReplicaState): Omit<Winner, 'sequence'> {
   const members = [...reports.keys()];
-  const holdersOf = (state: ReplicaState) => members.filter((key) => isSame(reports.get(key)!, state));
+  // All members must choose the same roles, also those that know no leases.
+  const knowLeases = [...reports.values()].every(({ leases }) => leases !== undefined);
+  const holdersOf = (state: ReplicaState) =>
+    members.filter(
+      (key) => isSame(reports.get(key)!, state) && (!knowLeases || reports.get(key)!.leases === state.leases),
+    );
   const holders = holdersOf(chosen);
   const running = chooseStatus(chosen, [...reports.values()]);
   const statusSender = running && !isSame(running, chosen) ? holdersOf(running)[0] : undefined;

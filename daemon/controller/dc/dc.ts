@@ -20,7 +20,6 @@ import { withoutDownNodes } from '../transition/notify-lists.js';
 import { observe } from '../transition/observation.js';
 import { type ActionOf, describeOverdue } from '../transition/result.js';
 import { Transitions } from '../transition/transitions.js';
-import { AbandonedRestarts } from './abandoned-restarts.js';
 import { Activity } from './activity.js';
 import { Calculation } from './calculation.js';
 import { actionDelay, type Delay } from './delays.js';
@@ -64,7 +63,6 @@ export class Dc {
   private readonly observer: CibObserver;
   private readonly transitionLog: TransitionLog;
   private readonly rechecks = new Rechecks();
-  private readonly restarts = new AbandonedRestarts();
   private readonly notifications = new DeliveredNotifications();
   /**
    * A newly joined controller may win the election. Until it is decided, this DC makes no writes and starts no actions.
@@ -108,7 +106,6 @@ export class Dc {
     const { rechecks, transitions, integration, calculation, heartbeat } = this;
     return earliest(
       rechecks.deadline,
-      this.restarts.deadline,
       heartbeat.deadline,
       transitions.latest?.deadline,
       transitions.checkAfter(this.host.now),
@@ -315,8 +312,6 @@ export class Dc {
       this.abort('Action lost');
     }
     if (this.rechecks.removeDue(now)) this.recalculate('Recheck timer');
-    const tokens = this.restarts.takeDue(now);
-    if (tokens.length > 0) this.host.emit({ kind: 'release-holds', tokens });
     this.heartbeat.tick();
     const silent = integration.tick();
     for (const { name } of silent) log('error', `Node ${name} did not join within join-integration-timeout`);
@@ -363,7 +358,6 @@ export class Dc {
   private becomeIdle(): void {
     this.notifications.clear();
     this.destinations.becameIdle();
-    this.restarts.becameIdle(this.host.now);
     this.host.enter('S_IDLE', 'I_TE_SUCCESS');
   }
 
@@ -426,7 +420,6 @@ export class Dc {
     this.outbox.write(recordDoubleRuns(graph.doubleRuns, host.time()), 'optional');
     this.destinations.transitionBegan(graph);
     this.reprobes.transitionBegan(graph);
-    this.restarts.transitionBegan(graph);
     host.emit(this.transitionLog.begin(this.transitions.begin(graph, host.options.limits), inputFile));
     host.enter('S_TRANSITION_ENGINE', 'I_PE_SUCCESS');
     // Only a graph shows those actions. This one may stop a service whose start would then wait for a slot.

@@ -31,8 +31,6 @@ export interface TransitionGraph {
   readonly inherited: readonly InheritedAction[];
   /** The names of the nodes whose shutdown is planned, even if it waits for an operation in flight. */
   readonly shutdowns?: readonly string[] | undefined;
-  /** The tokens of the holds of restarts. */
-  readonly restarts: readonly string[];
   readonly doubleRuns: readonly DoubleRun[];
   /** What the status section is to record. Undefined if it needs no change. */
   readonly destinations?: readonly Destination[] | undefined;
@@ -138,7 +136,6 @@ export function readGraph(root: Element): TransitionGraph {
     busyNodes: root.get('busy-nodes')?.split(' ') ?? [],
     inherited: root.elements('inherited').map(readInherited),
     shutdowns: root.get('shutdowns')?.split(' '),
-    restarts: root.get('restarts')?.split(' ') ?? [],
     doubleRuns: root.elements(DOUBLE_RUN).map(readDoubleRun),
     destinations: destinationsIn(root),
     reprobes: reprobesIn(root),

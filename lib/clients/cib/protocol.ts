@@ -2,6 +2,7 @@ import { MAX_RENAMES_LENGTH } from '../../../cib/merge/recorded.js';
 import {
   type CallOptions,
   isPrivileged,
+  type LeaseRequest,
   type Note,
   type Operation,
   type Origin,
@@ -10,7 +11,6 @@ import {
   SECRET_STEPS,
   type SecretRequest,
   type StoredSecret,
-  type TrialRequest,
   type Version,
 } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
@@ -61,7 +61,8 @@ interface Header {
   readonly schema?: string | undefined;
   readonly options?: CallOptions | undefined;
   readonly confirmWithin?: number | undefined;
-  readonly trial?: TrialRequest | undefined;
+  /** The request's `lease`. */
+  readonly trial?: LeaseRequest | undefined;
   readonly note?: Note | undefined;
   readonly secret?: SecretRequest | undefined;
   /** The parts of a transaction, each with its input as text. */
@@ -69,7 +70,7 @@ interface Header {
 }
 
 function headerOf(request: Request): Header {
-  const { operation, section, xpath, schema, options, confirmWithin, trial, note, secret, requests } = request;
+  const { operation, section, xpath, schema, options, confirmWithin, lease, note, secret, requests } = request;
   return {
     operation,
     section,
@@ -77,7 +78,7 @@ function headerOf(request: Request): Header {
     schema,
     options,
     confirmWithin,
-    trial,
+    trial: lease,
     note,
     secret,
     requests: requests?.map((item) => ({ ...headerOf(item), input: item.input && serialize(item.input) })),
@@ -178,7 +179,7 @@ function readHeader(
     if (confirmWithin > MAX_TRIAL_MS) throw new CibError('EINVAL', 'the confirmation timeout must not exceed one day');
     request.confirmWithin = confirmWithin;
   }
-  if (header['trial'] !== undefined) request.trial = readTrial(header['trial']);
+  if (header['trial'] !== undefined) request.lease = readLease(header['trial']);
   if (operation === 'secret' || (operation === 'noop' && header['secret'] !== undefined))
     request.secret = readSecret(header['secret']);
   if (input !== undefined) request.input = parse(input);
@@ -193,7 +194,7 @@ function readHeader(
 
 const MAX_OVERLAP_LENGTH = 100_000;
 
-function readTrial(given: unknown): TrialRequest {
+function readLease(given: unknown): LeaseRequest {
   if (!isJsonObject(given)) throw malformed('trial');
   return {
     revision: printableField(given, 'revision', MAX_NAME_LENGTH),

@@ -19,7 +19,21 @@ export async function pendingTrial(client: CibClient): Promise<Trial | undefined
 /** Like `pendingTrial`, but includes the changes, which can be as large as the configuration. */
 export async function pendingTrialContent(client: CibClient): Promise<(Trial & TrialContent) | undefined> {
   const reply = await queryTrial(client, false);
-  if (!reply) return undefined;
+  return reply && parseContent(reply);
+}
+
+/** The lease of this revision with its changes, if it is pending. It may be the trial. */
+export async function leaseContent(client: CibClient, revision: string): Promise<(Trial & TrialContent) | undefined> {
+  const reply = await queryTrial(client, false, revision);
+  return reply && parseContent(reply);
+}
+
+/** The ids of other leases' constraints that a leased change has replaced. Its revert must not restore them. */
+export async function supersededConstraints(client: CibClient, revision: string): Promise<string[]> {
+  return (await queryTrial(client, true, revision))?.get('supersedes')?.split(' ') ?? [];
+}
+
+function parseContent(reply: Element): Trial & TrialContent {
   const after = reply.child('cib');
   const inverse = reply.child('diff');
   if (!after || !inverse) return { ...parseTrial(reply), changedIds: reply.elements().map(({ id = '' }) => id) };
@@ -33,7 +47,7 @@ export async function confirmTrial(client: CibClient, revision: string, withoutQ
   if ((await pendingTrial(client))?.revision !== revision) {
     throw new CibError('ENXIO', `Cannot confirm: commit ${revision} is not awaiting confirmation`);
   }
-  await client.call({ operation: 'confirm', trial: { revision }, options: { withoutQuorum } });
+  await client.call({ operation: 'confirm', lease: { revision }, options: { withoutQuorum } });
 }
 
 const NO_OWNER = 'the CIB manager cannot let a command end a trial, so only its deadline can; upgrade this node';
@@ -62,7 +76,13 @@ function parseTrial(reply: Element): Trial {
   };
 }
 
-async function queryTrial(client: CibClient, noChildren: boolean): Promise<Element | undefined> {
+async function queryTrial(client: CibClient, noChildren: boolean, revision?: string): Promise<Element | undefined> {
   if (client.backend !== 'live') return undefined;
-  return (await client.call({ operation: 'trial', options: { noChildren } })).output;
+  const { output } = await client.call({
+    operation: 'trial',
+    options: { noChildren },
+    ...(revision && { lease: { revision } }),
+  });
+  // Without such a lease, the reply describes the trial.
+  return revision === undefined || output?.get('revision') === revision ? output : undefined;
 }

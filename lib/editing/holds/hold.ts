@@ -2,16 +2,15 @@
 
 import { type HoldPurpose, tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
 import type { Version } from '../../../cib/operations/request.js';
-import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { withCleanupGrace } from '../../clients/abort.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { forced, urgent } from '../../clients/cib/forced.js';
+import { Leaseholder } from '../../clients/cib/lease.js';
 import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
-import { confirmTrial, pendingTrial } from '../../clients/cib/trial.js';
 import { beforeSignal } from '../../os/before-signal.js';
 import type { Waiter } from '../../waiting/wait.js';
-import { revisionOf } from '../journal/past.js';
 import { readCurrent } from '../workspace/current.js';
 import { writeOver } from '../workspace/write.js';
 import { areDisabled, heldCopy } from './held.js';
@@ -50,8 +49,7 @@ export class Hold {
   readonly resources: string[] = [];
   /** One token for each write that may have taken effect. */
   private readonly tokens = new Set<string>();
-  /** The revision of a write that awaits confirmation. */
-  private trial: string | undefined;
+  private readonly leases: Leaseholder;
   private applying: Promise<unknown> | undefined;
   private releasing: Promise<void> | undefined;
   /** Whether the release has found one of the holds still in the CIB. */
@@ -64,7 +62,9 @@ export class Hold {
     private readonly client: CibClient,
     private readonly purpose: HoldPurpose,
     private readonly method: HoldMethod = BY_TARGET_ROLE,
-  ) {}
+  ) {
+    this.leases = new Leaseholder(client);
+  }
 
   get isReleased(): boolean {
     return this.releasing !== undefined;
@@ -104,13 +104,12 @@ export class Hold {
   }
 
   /**
-   * Stop resources by one change. Within `during`, a signal that ends the process releases them first.
-   * @param confirmWithin makes that change a trial
+   * Stop resources by one change, under a lease. Within `during`, a signal that ends the process releases them first.
    * @param only the one configuration to change
    * @returns the epoch of the configuration before that change
    * @throws CibError `old_data` if the cluster has another
    */
-  async apply(ids: readonly string[], confirmWithin?: number, only?: Version): Promise<number> {
+  async apply(ids: readonly string[], only?: Version): Promise<number> {
     const { client, method, tokens } = this;
     if (this.isReleased) throw new CibError('ECANCELED');
     if (this.reporter) this.stopListening ??= beforeSignal(() => this.interrupt());
@@ -128,11 +127,8 @@ export class Hold {
         tokens.add(token);
         try {
           const cib = method.add(current.cib, ids, token);
-          const version = await withCleanupGrace(() =>
-            writeOver(client, current, { cib, renames: [] }, { confirmWithin }),
-          );
+          const version = await writeOver(this.leases.covering(client), current, { cib, renames: [] }, {});
           if (!version) tokens.delete(token);
-          else if (confirmWithin !== undefined) this.trial = revisionOf(version);
         } catch (error) {
           if (mayBeOutdated(error)) tokens.delete(token);
           throw error;
@@ -142,21 +138,6 @@ export class Hold {
     );
     this.applying = applying;
     return applying;
-  }
-
-  /**
-   * Makes way for the next trial. If the cluster has ended this one, the hold is no longer in force. One that has an
-   * owner stays until the owner's next trial replaces it, so that the hold never outlives a command that dies.
-   */
-  async endTrial(): Promise<void> {
-    if (this.trial !== undefined && !(await pendingTrial(this.client).catch(ignoreCibError))?.stage)
-      await this.confirm();
-  }
-
-  private async confirm(): Promise<void> {
-    const { trial } = this;
-    this.trial = undefined;
-    if (trial !== undefined) await confirmTrial(urgent(this.client), trial).catch(ignoreCibError);
   }
 
   /** False once another command has let one of the resources start. */
@@ -171,7 +152,7 @@ export class Hold {
   release(): Promise<void> {
     this.releasing ??= withCleanupGrace(() => this.revert()).catch((error: unknown) => {
       if (!(error instanceof CibError)) throw error;
-      const advice = `run \`${this.method.remedy(this.resources)}\``;
+      const advice = `if the cluster does not, run \`${this.method.remedy(this.resources)}\``;
       throw new CibError(
         error.code,
         `could not let ${this.resources.join(', ')} start again (${error.message}): ${advice}`,
@@ -189,8 +170,7 @@ export class Hold {
     // A write that failed may still have taken effect.
     await this.applying?.catch(() => undefined);
     if (this.tokens.size === 0) return;
-    this.hasReverted = await this.remove();
-    await this.confirm();
+    this.hasReverted = await this.leases.releasing(() => this.remove());
   }
 
   /** @returns whether there was anything to write */

@@ -56,7 +56,7 @@ export async function restartResources(
   }
   const hold = new Hold(client, purposeOf(request), request.on?.method);
   return hold.during(waiter, async () => {
-    await hold.apply(request.ids, undefined, only);
+    await hold.apply(request.ids, only);
     return stopAndStart(client, waiter, plan, hold);
   });
 }

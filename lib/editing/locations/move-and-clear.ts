@@ -12,6 +12,7 @@ import { currentState, partsOf, unmanagedPart } from '../../waiting/state.js';
 import type { CommitEdits, Edits } from '../workspace/merge.js';
 import type { State } from './plan.js';
 import { type Relocations, relocateAll } from './relocate.js';
+import { areTakenOver, markTemporary, type TemporaryConstraints } from './temporary.js';
 
 export type MoveObstacle = 'unmanaged' | 'not-running' | 'affects-others' | 'stops-others' | 'not-moved' | 'moves-back';
 
@@ -53,6 +54,7 @@ export async function checkMove(move: MoveAndClear, state: State): Promise<Check
   if (unmanagedPart(state.cluster, id) !== undefined) throw new MoveRefused('unmanaged');
   if (servingNodes(goal.before).length === 0) throw new MoveRefused('not-running');
   const { cib, relocated } = await relocateAll(state, [{ ...move, action: 'move' }], move.now());
+  markTemporary({ base: state.cib, cib });
   const others = strict ? await othersAffected(move, state, cib) : [];
   if (others.length > 0) throw new MoveRefused('affects-others', others);
   const isReached = (cluster: Cluster): boolean => missedGoal(cluster, goal) === undefined;
@@ -101,22 +103,24 @@ export async function checkPlacing(
 }
 
 /**
- * Call it once the cluster has reacted to the constraint.
- * @returns the ids of the removed constraints; undefined if the resource has not moved, and the move was reverted
+ * Call it within `temporary.during`, once the cluster has reacted to the constraint.
+ * @returns the ids of the removed constraints, which are none if another command has taken them over; undefined if the resource has not moved, and the move was reverted
  * @throws MoveRefused if the constraint has to stay
  */
 export async function clearMove(
   move: MoveAndClear,
   checked: CheckedMove,
+  temporary: TemporaryConstraints,
   commit: CommitEdits,
 ): Promise<readonly string[] | undefined> {
-  const { base, cib, goal } = checked;
   const moved = await currentState(move.client, move.now());
   // Revert instead of clearing, to also restore the constraints that the move replaced.
-  if (missedGoal(moved.cluster, goal) !== undefined) return void (await commit({ base: cib, cib: base }));
+  if (missedGoal(moved.cluster, checked.goal) !== undefined) return void (await temporary.release());
+  if (areTakenOver(checked, moved.cib)) return temporary.settle().then(() => []);
   const cleared = await clearedCib(move, checked, moved);
+  if (cleared) await commit({ base: moved.cib, cib: cleared.cib });
+  await temporary.settle();
   if (!cleared) throw new MoveRefused('moves-back');
-  await commit({ base: moved.cib, cib: cleared.cib });
   return cleared.relocated.flatMap(({ removed }) => removed);
 }
 

@@ -25,8 +25,6 @@ export interface RemovalPolicy {
   readonly leavesNoOrphan?: boolean;
   /** Interrupt no resource that remains. A removed one that cannot stop without that is left to stop as an orphan. */
   readonly sparesRemaining?: boolean;
-  /** Milliseconds after which the cluster takes the stop back, in case this process dies before the write. */
-  readonly confirmWithin?: number | undefined;
   stopping?(ids: readonly string[]): void;
 }
 
@@ -146,7 +144,7 @@ export class OrderedRemoval {
     if (isPlan || client.backend === 'preview') return false;
     policy.stopping?.(ids);
     // If the cluster was busy or the epoch changed, a start that only the DC knows of may be in flight.
-    const wasSteady = (await hold.apply(ids, policy.confirmWithin)) === found.epoch && !found.isBusy;
+    const wasSteady = (await hold.apply(ids)) === found.epoch && !found.isBusy;
     const showsSentActions = sentActionsWatch();
     const orUntil = (now: Cluster): boolean =>
       hold.isReleased ||
@@ -156,7 +154,6 @@ export class OrderedRemoval {
       if (!(error instanceof CibError)) throw error;
       this.throwUnlessForced(ids, `did not stop (${error.message})`);
     });
-    await hold.endTrial();
     this.checkHold(cluster?.cib);
     const left = cluster ? notStoppedIn(cluster) : ids;
     this.throwUnlessForced(left, 'did not stop');
@@ -184,8 +181,7 @@ export class OrderedRemoval {
     const { hold } = this;
     if (hold.isReleased) throw new CibError('ECANCELED', 'interrupted; the configuration is unchanged');
     if (!cib || hold.isInForce(cib)) return;
-    const cause = this.policy.confirmWithin === undefined ? 'another command' : "the trial's timer or another command";
-    const problem = `${cause} cancelled the stop of ${hold.resources.join(', ')}`;
+    const problem = `another command cancelled the stop of ${hold.resources.join(', ')}`;
     throw new CibError('ECANCELED', `${problem}; nothing was deleted or renamed`);
   }
 

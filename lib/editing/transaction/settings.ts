@@ -1,6 +1,7 @@
 import type { Note } from '../../../cib/operations/request.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import type { Leaseholder } from '../../clients/cib/lease.js';
 import type { Environment } from '../../os/environment.js';
 import type { CheckSettings } from '../checks/verify.js';
 import type { Impact } from '../impact/impact.js';
@@ -35,6 +36,8 @@ export interface TransactionSettings extends ConflictPolicy, Safeguards {
   readonly impactOf?: ((edits: Edits) => Promise<Impact | undefined>) | undefined;
   /** Milliseconds after which the cluster rolls the change back unless it is confirmed. */
   readonly confirmWithin?: number | undefined;
+  /** The write is temporary, and takes a lease. */
+  readonly leases?: Leaseholder | undefined;
   readonly note?: Note | undefined;
   readonly withoutQuorum?: boolean | undefined;
 }

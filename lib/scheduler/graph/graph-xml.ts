@@ -12,7 +12,6 @@ import { servesAlone } from '../../../cib/cluster/serving.js';
 import { destinationsXml } from '../../../cib/document/destinations.js';
 import { DOUBLE_RUN } from '../../../cib/document/double-runs.js';
 import { REPROBES, reprobesXml } from '../../../cib/document/reprobes.js';
-import { holdsIn, restartOf } from '../../../cib/merge/holds.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { actionAttributes, attributesElement } from './attributes.js';
 import { nodesWithMaintenanceChange } from './graph.js';
@@ -41,8 +40,6 @@ export function graphXml(
   if (cluster.recheckBy > 0) root.set('recheck-by', String(cluster.recheckBy));
   const busyNodes = new Set(cluster.inFlight.flatMap(({ host, changesState }) => (changesState ? host.name : [])));
   if (busyNodes.size > 0) root.set('busy-nodes', [...busyNodes].join(' '));
-  const restarts = new Set(holdsIn(cluster.cib).flatMap((pair) => restartOf(pair) ?? []));
-  if (restarts.size > 0) root.set('restarts', [...restarts].join(' '));
   const planned = [...synapses.map(({ action }) => action), ...(waiting?.keys() ?? [])];
   const shutdowns = planned.flatMap(({ task, node }) => (task === 'do_shutdown' && node ? node.name : []));
   if (cluster.safeguards && shutdowns.length > 0) root.set('shutdowns', shutdowns.join(' '));

@@ -8,16 +8,15 @@ import {
   type MoveObstacle,
   MoveRefused,
   type Operation,
+  TemporaryConstraints,
 } from '../../../lib/editing/operations.js';
 import type { CommitEdits } from '../../../lib/editing/workspace.js';
-import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import { missedGoal, stateIn } from '../../../lib/waiting/waiting.js';
 import { commitNow, operate } from '../../change/immediate.js';
-import { onCancel } from '../../interruption.js';
 import type { CommandResult } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
-import { idleCluster } from '../../wait.js';
+import { idleCluster, waiterOf } from '../../wait.js';
 
 const OBSTACLES: Readonly<Record<MoveObstacle, string>> = {
   unmanaged: 'is unmanaged',
@@ -48,39 +47,37 @@ export async function moveAndClear(
   };
   const move = { client, id, node, promoted: false, strict: false, now: session.now };
   const intents = [{ kind: 'move', id } as const];
+  const temporary = new TemporaryConstraints(client, await waiterOf(session));
   let checked: CheckedMove | undefined;
   const operation: Operation = async (cib) => {
     const state = await stateIn(cib, client, session.now());
     checked = await checkMove(move, state);
     // A clone may have an instance there.
     if (!missedGoal(state.cluster, checked.goal)) throw new CibError('already');
+    temporary.edits = checked;
     return checked;
   };
-  try {
-    await operate(session, operation, { intents }).catch(explain);
-  } catch (error) {
-    if (!(error instanceof CibError) || error.code !== 'already') throw error;
-    return remarks(`${id} already runs on ${node}`);
-  }
-  if (!checked || session.previews) return {};
-  const { goal, hasMoved, lostIn } = checked;
-  let isLeft = true;
-  const warn = async (): Promise<void> => {
-    if (isLeft) session.say('warning', `the constraint stays until \`crm resource clear ${id}\``);
-    isLeft = false;
-  };
-  onCancel(warn);
   // The plan id is that of the move.
   const commit: CommitEdits = (edits) => commitNow(session, edits, { intents, settings: { ifPlan: undefined } });
-  try {
-    const moved = await withSignalCleanup(() => idleCluster(session, hasMoved), warn);
-    const removed = await clearMove(move, checked, commit).catch(explain);
-    isLeft = false;
+  return temporary.during(async () => {
+    try {
+      await operate(session, operation, { intents, settings: { leases: temporary.leases } }).catch(explain);
+    } catch (error) {
+      if (!(error instanceof CibError) || error.code !== 'already') throw error;
+      return remarks(`${id} already runs on ${node}`);
+    }
+    if (!checked || session.previews) return {};
+    const { goal, hasMoved, lostIn } = checked;
+    const moved = await idleCluster(session, hasMoved);
+    const removed = await clearMove(move, checked, temporary, commit).catch((error: unknown) => {
+      if (error instanceof MoveRefused)
+        session.say('warning', `the constraint stays until \`crm resource clear ${id}\``);
+      return explain(error);
+    });
     if (!removed) return failure(`${id} did not move, and its constraint was removed: see \`crm resource why ${id}\``);
     const lost = lostIn(moved);
-    if (lost.length > 0) return failure(`${id} was moved, and its constraint was removed`, ...lost);
-    return { ...remarks(`${id} was moved, and its constraint was removed`), goals: [goal] };
-  } finally {
-    await warn();
-  }
+    const end = removed.length > 0 ? 'its constraint was removed' : 'another command has replaced its constraint';
+    if (lost.length > 0) return failure(`${id} was moved, and ${end}`, ...lost);
+    return { ...remarks(`${id} was moved, and ${end}`), goals: [goal] };
+  });
 }

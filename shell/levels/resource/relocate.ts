@@ -3,13 +3,12 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import type { Operation, Placing, PreferredPlace } from '../../../lib/editing/operations.js';
-import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import { operate } from '../../change/immediate.js';
 import { type CommandResult, command } from '../../level.js';
 import { failure, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import { roleName, vocabularyOf } from '../../syntax/vocabulary.js';
-import { idleCluster } from '../../wait.js';
+import { idleCluster, waiterOf } from '../../wait.js';
 import { selected, selection } from '../resource-selection.js';
 import { wholeCib } from '../schedule.js';
 import { pinnedResources } from './relevant.js';
@@ -29,6 +28,7 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
   let placing: (Placing & { cib: Element }) | undefined;
   let hasUnmanaged = false;
   let blocked: PreferredPlace[] = [];
+  const temporary = new lib.TemporaryConstraints(client, await waiterOf(session));
   const constrain: Operation = async (base) => {
     const { cluster } = await stateIn(base, client, session.now());
     const named = ids.map((id) => lib.resourceNamed(cluster, id, 'anonymous'));
@@ -40,22 +40,30 @@ async function relocate(words: readonly string[], session: Session): Promise<Com
       blocked = await lib.preferredPlaces(client, cluster, lib.withoutStickiness(cib, [], leaders), ids);
     const promoted = roleName('Promoted', vocabularyOf(cib.get('validate-with')));
     placing = places.length > 0 ? await lib.checkRelocation(client, cib, places, promoted, session.now()) : undefined;
-    return { cib: placing?.cib ?? cib };
+    temporary.edits = { base: cib, cib: placing?.cib ?? cib };
+    return { cib: temporary.edits.cib };
   };
-  await operate(session, constrain, { intents: ids.map((id) => ({ kind: 'move', id })) });
-  for (const id of pinnedResources(await wholeCib(session)).filter((each) => ids.length === 0 || ids.includes(each)))
-    session.say('warning', `a move or ban still places ${id}: to end it, use \`crm resource clear ${id}\``);
-  if (hasUnmanaged) session.say('warning', 'resources that are unmanaged or in maintenance mode are not relocated');
-  if (blocked.length > 0) {
-    const held = blocked.map(({ id, node }) => `${id} from ${node}`).join(', ');
-    return remarks(`the stickiness of other resources keeps ${held}: name them too, or name no resource`);
-  }
-  if (places.length === 0) return remarks(`no ${hasUnmanaged ? 'managed ' : ''}resource prefers another node`);
-  if (session.previews) return {};
-  // The plan id is that of the moves.
-  const clear = (): Promise<unknown> =>
-    operate(session, (base) => ({ cib: lib.withoutPlacing(base, ids) }), { settings: { ifPlan: undefined } });
-  await withSignalCleanup(() => idleCluster(session), clear).finally(clear);
+  const remark = await temporary.during(async () => {
+    const intents = ids.map((id) => ({ kind: 'move', id }) as const);
+    await operate(session, constrain, { intents, settings: { leases: temporary.leases } });
+    // The write has only removed the constraints of an earlier relocation.
+    if (places.length === 0) await temporary.settle();
+    for (const id of pinnedResources(await wholeCib(session)).filter((each) => ids.length === 0 || ids.includes(each)))
+      session.say('warning', `a move or ban still places ${id}: to end it, use \`crm resource clear ${id}\``);
+    if (hasUnmanaged) session.say('warning', 'resources that are unmanaged or in maintenance mode are not relocated');
+    if (blocked.length > 0) {
+      const held = blocked.map(({ id, node }) => `${id} from ${node}`).join(', ');
+      return remarks(`the stickiness of other resources keeps ${held}: name them too, or name no resource`);
+    }
+    if (places.length === 0) return remarks(`no ${hasUnmanaged ? 'managed ' : ''}resource prefers another node`);
+    if (session.previews) return {};
+    await idleCluster(session);
+    // The plan id is that of the moves.
+    await operate(session, (base) => ({ cib: lib.withoutPlacing(base, ids) }), { settings: { ifPlan: undefined } });
+    await temporary.settle();
+    return undefined;
+  });
+  if (remark) return remark;
   const cluster = await idleCluster(session);
   const missed = places.filter((place) => !lib.isAt(cluster, place)).map(lib.placeText);
   const problems = [

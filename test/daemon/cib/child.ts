@@ -26,7 +26,12 @@ export class Children {
     while (this.areBusy) await setImmediate();
   }
 
-  async run(driver: Driver, now: () => number, sleep: (ms: number) => Promise<void> = absent): Promise<void> {
+  async run(
+    driver: Driver,
+    revision: string,
+    now: () => number,
+    sleep: (ms: number) => Promise<void> = absent,
+  ): Promise<void> {
     const id = FIRST_CLIENT + this.started++;
     const socket: Pick<Socket, 'call' | 'onClosed'> & { toClient: Pick<Socket['toClient'], 'send'> } = {
       call: (serve) => this.block(new Promise(serve)),
@@ -42,7 +47,7 @@ export class Children {
     };
     this.running++;
     try {
-      await withoutSignalHandlers(() => rollBackOverdue(client, context, true)).catch(ignoreCibError);
+      await withoutSignalHandlers(() => rollBackOverdue(client, revision, context, true)).catch(ignoreCibError);
     } finally {
       this.running--;
       driver.gone(id);

@@ -17,8 +17,8 @@ const request = (id: number, body: Request, more = {}) => entry({ client: 1, id,
 const change = (id: number, more: Partial<Request> = {}) =>
   request(id, { operation: 'modify', ...more }, { sequence: id });
 const by = (user: string) => ({ origin: { user, client: 'crm' } });
-const OWNED: Partial<Request> = { confirmWithin: 5, trial: { owner: 'o' } };
-const FINAL: Partial<Request> = { trial: { step: 'end', revision: '0.1.0' } };
+const OWNED: Partial<Request> = { confirmWithin: 5, lease: { owner: 'o' } };
+const FINAL: Partial<Request> = { lease: { step: 'end', revision: '0.1.0' } };
 const ended = (result: Performed): Event => ({ kind: 'performed', result, now: 0 });
 const done = (payload = 'a') =>
   ended({ kind: 'ok', version: VERSION, output: undefined, change: { payload, configuration: true, inverse: '<i/>' } });
@@ -49,7 +49,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     hasTrial: true,
     steps: [
       [
-        request(1, { operation: 'rollback', trial: { step: 'fail', reason: 'invalid' } }),
+        request(1, { operation: 'rollback', lease: { step: 'fail', reason: 'invalid' } }),
         'error: Could not roll back the unconfirmed change to 0.1.0: invalid',
         'rollback-failed',
         'pending none',
@@ -85,7 +85,7 @@ const STORIES: Readonly<Record<string, Story>> = {
     hasTrial: true,
     steps: [
       [change(1, FINAL), 'fail 1 EINVAL'],
-      [request(2, { operation: 'rollback', trial: { step: 'claim', owner: 'o' } }), 'pending 600005', 'reply'],
+      [request(2, { operation: 'rollback', lease: { step: 'claim', owner: 'o' } }), 'pending 600005', 'reply'],
       [change(3, { ...FINAL, ...by('bob') }), 'fail 3 EACCES'],
       [change(4, FINAL), 'perform'],
       [ended({ kind: 'error', error: new CibError('old_data') }), 'fail 4 old_data'],

@@ -163,7 +163,7 @@ export async function begin(disk: Disk, random: () => number, options: LifeOptio
     now,
     pause: scheduler.turn,
     openOrdering: options.openOrdering ?? ALONE,
-    runRollback: () => children.run(driver, now),
+    runRollback: (revision) => children.run(driver, revision, now),
   });
   const driver: Driver = await scheduler.until(starting);
   while (await scheduler.run());

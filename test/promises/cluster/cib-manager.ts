@@ -22,7 +22,11 @@ export class CibManager {
 
   private constructor(private readonly driver: Driver) {}
 
-  static async start(cib: Element, now: () => number, runRollback: () => Promise<void>): Promise<CibManager> {
+  static async start(
+    cib: Element,
+    now: () => number,
+    runRollback: (revision: string) => Promise<void>,
+  ): Promise<CibManager> {
     const disk = new Disk();
     disk.put(`${DIRECTORY}/cib.xml`, serialize(cib));
     const pause = async (): Promise<void> => {};

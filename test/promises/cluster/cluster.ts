@@ -23,8 +23,8 @@ export interface ClusterEvents {
   /** Whether an agent fails at this action. */
   fails(node: string, call: AgentCall): boolean;
   fenced(node: string): void;
-  /** The CIB manager starts the process that rolls a trial back. */
-  rollBack(client: Client): Promise<void>;
+  /** The CIB manager starts the process that reverts a lease. */
+  rollBack(client: Client, revision: string): Promise<void>;
 }
 
 export interface Cluster {

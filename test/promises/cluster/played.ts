@@ -1,5 +1,4 @@
 /** A cluster of which only the CIB manager and the scheduler are real. */
-import { isOfRestart, withoutHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import type { AttributesRequest } from '../../../lib/clients/attributes/live.js';
@@ -17,8 +16,6 @@ import { Controller } from './controller.js';
 import { type Operation, Status } from './status.js';
 
 const STEP_MS = 1000;
-/** An idle DC releases the hold of a restart after this time. */
-const ABANDONED_MS = 10_000;
 /** Without an observer, this many steps take no time. */
 const HASTY_STEPS = 50;
 
@@ -41,7 +38,6 @@ export class PlayedCluster implements Cluster {
   private editing = Promise.resolve();
   /** The version that the DC has seen. */
   private version = '';
-  private busyAt = 0;
   private watchers = 0;
 
   constructor(
@@ -68,7 +64,7 @@ export class PlayedCluster implements Cluster {
   }
 
   async start(): Promise<void> {
-    const rollBack = () => this.events.rollBack(this.client(true));
+    const rollBack = (revision: string) => this.events.rollBack(this.client(true), revision);
     this.manager = await CibManager.start(this.initial, () => this.now, rollBack);
     await this.manager.replace('cib', this.manager.cib.clone().set('have-quorum', '1').set('dc-uuid', '1'));
     for (const node of NODES) this.edits.push((status) => status.setMembership(node, 'member'));
@@ -81,8 +77,7 @@ export class PlayedCluster implements Cluster {
     manager.tick();
     if (this.version !== versionOf(manager.cib)) controller.isAborted = true;
     this.edits.push(...controller.monitor(now));
-    if (this.isIdle) this.releaseAbandonedRestarts();
-    else this.work();
+    if (!this.isIdle) this.work();
   }
 
   private work(): void {
@@ -95,7 +90,6 @@ export class PlayedCluster implements Cluster {
       for (const edit of this.edits.splice(0)) edit(status);
       controller.step(cib, status, now);
     } while (--left > 0 && (controller.isBusy || this.edits.length > 0));
-    this.busyAt = now;
     void manager.replace('status', status.element).then((version) => {
       this.version = version;
       this.appointDc();
@@ -107,12 +101,6 @@ export class PlayedCluster implements Cluster {
     if (this.members.has(this.dc)) return;
     const next = NODES.findIndex((node) => this.members.has(node)) + 1;
     void this.manager.replace('cib', cib.clone().set('dc-uuid', String(next)));
-  }
-
-  private releaseAbandonedRestarts(): void {
-    const { cib } = this.manager;
-    if (this.now - this.busyAt === ABANDONED_MS && cib.some((each) => each.name === 'nvpair' && isOfRestart(each)))
-      void this.manager.replace('cib', withoutHolds(cib, isOfRestart));
   }
 
   private fence(node: string, status: Status): boolean {

@@ -26,7 +26,7 @@ export class Program implements StandInDaemons {
   isDead = false;
   /** The program waits for it. */
   beforeStep = async (_step: Moment['step']): Promise<void> => {};
-  afterWrite = (_request: Request): void => {};
+  afterWrite = (_request: Request, _revision: string): void => {};
   private waits = 0;
   private readonly wakers = new Set<() => void>();
 
@@ -100,7 +100,7 @@ export class Program implements StandInDaemons {
       ...client,
       call: async (request) => {
         const reply = await this.ask(isWrite(request) ? 'write' : 'read', () => client.call(request));
-        if (isWrite(request)) this.afterWrite(request);
+        if (isWrite(request)) this.afterWrite(request, Object.values(reply.version).join('.'));
         if (this.isDead) throw new Killed();
         return reply;
       },

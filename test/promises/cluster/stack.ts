@@ -29,7 +29,7 @@ export class StackCluster implements Cluster {
     // Loading a schema takes real time, which would make runs irreproducible.
     Object.assign(site.configuration, { cib: serialize(initial.clone().set('validate-with', 'none')) });
     site.fault = (node, action) => events.fails(node, action);
-    site.runRollback = (machine) => events.rollBack(this.clientOn(machine));
+    site.runRollback = (machine, revision) => events.rollBack(this.clientOn(machine), revision);
     site.onFenced = (name) => site.powerOff(name);
     const fenced = new Set<string>();
     site.onFencingResult = ({ id, target, state }) => {

@@ -28,8 +28,8 @@ export class World implements ClusterEvents {
   readonly pristine: Element;
   readonly hasFencing: boolean;
   readonly transcript: string[] = [];
-  /** When the cluster began to roll a trial back. */
-  readonly takeovers: number[] = [];
+  /** When the cluster began to revert a lease. */
+  readonly takeovers: { revision: string; time: number }[] = [];
   /** The cluster node that is away. There is at most one, so that the others keep quorum. */
   absentNode: string | undefined;
   onRollback = (_program: Program): void => {};
@@ -66,14 +66,15 @@ export class World implements ClusterEvents {
     this.witness.noteFencing(node);
   }
 
-  async rollBack(client: Client): Promise<void> {
-    this.takeovers.push(this.now);
+  async rollBack(client: Client, revision: string): Promise<void> {
+    this.takeovers.push({ revision, time: this.now });
     await this.programs.run(client, async (program) => {
       this.onRollback(program);
       const context = { ...localDaemons({}, 'rollback'), now: program.now, sleep: program.sleep };
-      const rolling = async () => rollBackOverdue(await program.openCib('metronome-rollback', undefined), context);
+      const rolling = async () =>
+        rollBackOverdue(await program.openCib('metronome-rollback', undefined), revision, context);
       const end = await withoutSignalHandlers(rolling).catch(ignoreCibError);
-      this.note(`the cluster ends the trial: ${JSON.stringify(end)}`);
+      this.note(`the cluster reverts ${revision}: ${JSON.stringify(end)}`);
     });
   }
 

@@ -53,7 +53,8 @@ export function checkTrial(run: Run, findings: Findings): void {
   const { writes, verdict, status, after, secondJobs } = run;
   if (!writes.some(({ value }) => value.confirmWithin !== undefined)) return;
   const isConfirmed =
-    writes.some(({ value }) => value.operation === 'confirm') || secondJobs.some((job) => job.status === 0);
+    writes.some(({ value }) => value.operation === 'confirm' && run.trials.includes(value.lease?.revision ?? '')) ||
+    secondJobs.some((job) => job.status === 0);
   const [unchanged = new Set<string>()] = possibleFacts(run);
   const facts = factsOf(after.cib);
   // A rollback is not forced past a failed stop or a colleague's maintenance mode, and keeps what later changes need.

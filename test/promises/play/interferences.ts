@@ -33,6 +33,8 @@ export class Interferences {
   readonly happened: Timed<Interference>[] = [];
   /** The user's requests that have changed the cluster's CIB or its trial. */
   readonly writes: Timed<Request>[] = [];
+  /** The revisions of those that began a trial. */
+  readonly trials: string[] = [];
   /** The primitives that have died. */
   readonly deaths: Timed<string>[] = [];
   /** The configurations that a colleague has saved. */
@@ -54,7 +56,10 @@ export class Interferences {
       if (step === 'write' && this.steps.pause === 0) await this.reach(program, 'pause');
       await this.reach(program, step);
     };
-    program.afterWrite = (request) => this.signal(program, request);
+    program.afterWrite = (request, revision) => {
+      if (request.confirmWithin !== undefined) this.trials.push(revision);
+      this.signal(program, request);
+    };
     this.breakAgents();
     for (const each of this.given.interferences) if (each.kind === 'rollback dies') this.breakRollback(each);
   }

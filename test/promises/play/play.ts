@@ -43,6 +43,8 @@ export interface Run extends Answer {
   readonly backups: readonly Element[];
   readonly secondJobs: readonly Answer[];
   readonly takeovers: readonly number[];
+  /** The revisions of the user's trials. */
+  readonly trials: readonly string[];
   readonly agentRuns: readonly AgentRun[];
   readonly fencings: readonly Fencing[];
   readonly secondCopies: readonly string[];
@@ -97,7 +99,7 @@ async function commitExports(world: World, { exports }: Interferences): Promise<
 }
 
 async function playOn(world: World, home: Home, given: Case): Promise<Run> {
-  const { witness, pristine, transcript, takeovers } = world;
+  const { witness, pristine, transcript } = world;
   const { way } = given;
   await world.carryOut([{ kind: 'ticket', isOn: true }]);
   await world.configure(pristine);
@@ -120,7 +122,8 @@ async function playOn(world: World, home: Home, given: Case): Promise<Run> {
     secondCopies: [...witness.secondCopies],
   };
   const afterExports = await commitExports(world, interferences);
-  const { writes, happened, deaths, backups } = interferences;
+  const { writes, happened, deaths, backups, trials } = interferences;
+  const takeovers = world.takeovers.flatMap(({ revision, time }) => (trials.includes(revision) ? time : []));
   const isJudged = answer.status === 0 && (way.follow !== 'no' || way.route === DIRECT || waitsAnyway(given));
   const states = { pristine, before, atExit, after, afterExports };
   const named = answer.verdict && happened.length === 0 ? reasonsOf(answer.verdict) : undefined;
@@ -138,6 +141,7 @@ async function playOn(world: World, home: Home, given: Case): Promise<Run> {
     backups,
     secondJobs,
     takeovers,
+    trials,
     transcript,
   };
 }

@@ -71,7 +71,7 @@ async function runCib(spawned: Spawned): Promise<Driver> {
   const health = site.diskFaults.of(name);
   const run = env['METRONOME_RUN'] as string;
   const { runRollback } = site;
-  const rollBack = runRollback && (() => runRollback(machine));
+  const rollBack = runRollback && ((_: Driver, revision: string) => runRollback(machine, revision));
   const files = site.secretFiles.of(name);
   const { pid } = system;
   return (await startCib(process, site.random, machine.disk, run, membership, pid, log, health, rollBack, files))

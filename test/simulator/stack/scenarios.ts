@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { PLAIN } from './features.js';
 import { Run } from './run.js';
-import { ABANDONED_RESTARTS } from './scenarios/abandoned-restarts.js';
 import { ADVISED_TIMEOUTS } from './scenarios/advised-timeouts.js';
 import { AVAILABILITY } from './scenarios/availability.js';
 import { BUILT_IN } from './scenarios/built-in.js';
@@ -62,7 +61,6 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...TIES,
   ...CARRIED_ACTIONS,
   ...DESTINATIONS,
-  ...ABANDONED_RESTARTS,
   ...LIMITS,
 };
 

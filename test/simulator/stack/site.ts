@@ -68,7 +68,7 @@ export class Site {
   cutOff: readonly number[] = [];
   fault: Fault = () => false;
   /** The child process of a CIB manager that rolls a trial back. Without it, trials have no owner. */
-  runRollback: ((machine: Machine) => Promise<void>) | undefined;
+  runRollback: ((machine: Machine, revision: string) => Promise<void>) | undefined;
   onFenced = (_name: string): void => {};
   /** A node's watchdog has expired. */
   onReset = (_name: string): void => {};

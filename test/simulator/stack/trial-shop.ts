@@ -1,4 +1,4 @@
-/** A shop whose CIB managers roll trials back in a child process. */
+/** A shop whose CIB managers revert leases in a child process. */
 
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { withoutSignalHandlers } from '../../../lib/os/before-signal.js';
@@ -15,7 +15,7 @@ export class TrialShop extends Shop {
 
   constructor(random: Random) {
     super(random);
-    this.site.runRollback = (machine) => this.runRollback(machine);
+    this.site.runRollback = (machine, revision) => this.runRollback(machine, revision);
   }
 
   /** Called when the child process starts. */
@@ -29,7 +29,7 @@ export class TrialShop extends Shop {
     return program;
   }
 
-  private async runRollback(machine: Machine): Promise<void> {
+  private async runRollback(machine: Machine, revision: string): Promise<void> {
     const program = this.spawn(machine);
     const { sleep, daemons, process } = program;
     const exited = new Promise<void>((resolve) => process.onExit(resolve));
@@ -37,7 +37,7 @@ export class TrialShop extends Shop {
     const context = { ...daemons, sleep, now: () => new Date(program.now()) };
     void program
       .cib()
-      .then((client) => withoutSignalHandlers(() => rollBackOverdue(client, context)))
+      .then((client) => withoutSignalHandlers(() => rollBackOverdue(client, revision, context)))
       .catch(ignoreCibError)
       .then((end) => {
         this.transcript.push(`the cluster: ${JSON.stringify(end)}`);

@@ -8,6 +8,7 @@ import { forced } from '../../../lib/clients/cib/forced.js';
 import type { Context } from '../../../lib/command/context.js';
 import { NO_DAEMONS } from '../../../lib/command/daemons.js';
 import { withOverrides } from '../../../lib/command/override.js';
+import type { TemporaryConstraints } from '../../../lib/editing/operations.js';
 import type { TransactionSettings } from '../../../lib/editing/transaction.js';
 import {
   byRequest,
@@ -165,6 +166,13 @@ export class PcsContext {
    */
   readonly write = async (edits: Edits, removal?: RemovalPolicy, changed?: Iterable<string>): Promise<Committed> =>
     new Transaction(await this.cib(), edits, this.nextSettings(removal, changed)).commit(reviewerFor(this));
+
+  /** Like `write`, for constraints that the command removes again. */
+  async writeTemporary(edits: Edits, temporary: TemporaryConstraints): Promise<void> {
+    temporary.edits = edits;
+    const settings = { ...this.nextSettings(), leases: temporary.leases };
+    await new Transaction(await this.cib(), edits, settings).commit(reviewerFor(this));
+  }
 
   private nextSettings(removal?: RemovalPolicy, changed?: Iterable<string>): TransactionSettings {
     const ifPlan = this.writes++ === 0 ? this.firstPlan : undefined;

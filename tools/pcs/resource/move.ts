@@ -12,8 +12,8 @@ import {
   NodeRequired,
   type Relocated,
   relocateAll,
+  TemporaryConstraints,
 } from '../../../lib/editing/operations.js';
-import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import type { NodesByRole } from '../../../lib/services/presence.js';
 import { currentState } from '../../../lib/waiting/waiting.js';
 import type { PcsCommand } from '../cli/command.js';
@@ -195,22 +195,24 @@ async function moveAndClear(context: PcsContext, id: string, node: string | unde
     if (error instanceof MoveRefused) throw new Refused(obstacleText(error.obstacle, id, strict, error.others));
     return refuseRelocation(error, 'move', id);
   });
-  await context.write(checked);
-  if (context.copy) return reports.info('The constraint would be removed after the move');
-  reports.info(`Location constraint to move resource '${id}' has been created`);
-  const warnOfLeftover = async (): Promise<void> => reports.warning(constraintLeft(id, node));
+  if (context.copy) {
+    await context.write(checked);
+    return reports.info('The constraint would be removed after the move');
+  }
   const wait = () => waitUntilIdle(context, seconds, context.has('wait') ? undefined : checked.hasMoved);
-  await withSignalCleanup(wait, warnOfLeftover).catch(async (error: unknown) => {
-    await warnOfLeftover();
-    throw error;
-  });
-  const removed = await clearMove(move, checked, context.write).catch((error: unknown) => {
-    if (!(error instanceof MoveRefused)) throw error;
-    throw new Refused(`${obstacleText(error.obstacle, id, strict)} ${constraintLeft(id, node)}`);
+  const temporary = new TemporaryConstraints(client, { warn: (text) => reports.warning(text.trimEnd()) });
+  const removed = await temporary.during(async () => {
+    await context.writeTemporary(checked, temporary);
+    reports.info(`Location constraint to move resource '${id}' has been created`);
+    await wait();
+    return clearMove(move, checked, temporary, context.write).catch((error: unknown) => {
+      if (!(error instanceof MoveRefused)) throw error;
+      throw new Refused(`${obstacleText(error.obstacle, id, strict)} ${constraintLeft(id, node)}`);
+    });
   });
   if (!removed) reports.error(obstacleText('not-moved', id, strict));
   for (const constraint of removed ?? []) reports.info(`Removing constraint: ${constraint}`);
-  reports.info(`Location constraint created to move resource '${id}' has been removed`);
+  if (removed?.length !== 0) reports.info(`Location constraint created to move resource '${id}' has been removed`);
   const cluster = await wait();
   for (const line of removed ? checked.lostIn(cluster) : []) reports.error(line);
   await reportGoals(context, cluster, [checked.goal]);

@@ -3,13 +3,12 @@ import type { Element } from '../../../cib/xml/element.js';
 import { withStatus } from '../../../lib/editing/impact.js';
 import {
   checkRelocation,
-  constraintsFor,
   isAt,
   placingConstraints,
   preferredPlaces,
+  TemporaryConstraints,
   withoutStickiness,
 } from '../../../lib/editing/operations.js';
-import { withSignalCleanup } from '../../../lib/os/before-signal.js';
 import { currentState } from '../../../lib/waiting/waiting.js';
 import { type Noun, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -46,15 +45,14 @@ async function relocate(ids: readonly string[], context: PcsContext, dry: boolea
     reports.info(`Creating location constraint: ${id} prefers ${node}=INFINITY${isPromoted ? ' role=Promoted' : ''}`);
   }
   if (dry) return;
-  await context.edit((editor) => {
-    for (const location of constraintsFor(editor.cib, found, roleIn(editor.cib, 'Promoted')))
-      editor.section('constraints').append(location);
+  const temporary = new TemporaryConstraints(client, { warn: (text) => reports.warning(text.trimEnd()) });
+  await temporary.during(async () => {
+    await context.writeTemporary({ base: cib, cib: placing.cib }, temporary);
+    reports.info('\nWaiting for resources to move...\n');
+    await waitUntilIdle(context);
+    await clear(context);
+    await temporary.settle();
   });
-  reports.info('\nWaiting for resources to move...\n');
-  await withSignalCleanup(
-    () => waitUntilIdle(context),
-    () => clear(context),
-  ).finally(() => clear(context));
   const cluster = await waitUntilIdle(context);
   for (const { id, node, isPromoted } of found.filter((place) => !isAt(cluster, place))) {
     reports.error(`resource '${id}' is not ${isPromoted ? 'promoted' : 'running'} on node '${node}'`);

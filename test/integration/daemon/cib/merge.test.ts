@@ -53,7 +53,7 @@ class Replicas {
           received: (data, from) => listener.received(this.tamper(id, data), from),
         });
       const sleep = (ms: number) => new Promise<void>((resolve) => host.after(ms, resolve));
-      const rollBack = (driver: Driver) => this.children.run(driver, host.clock.now, sleep);
+      const rollBack = (driver: Driver, revision: string) => this.children.run(driver, revision, host.clock.now, sleep);
       const disk = this.disks.get(id)!;
       const starting = startCib(host, this.random, disk, `boot-${pid}`, connection, pid, () => {}, undefined, rollBack);
       await this.play(SETTLE_MS);

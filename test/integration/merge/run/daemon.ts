@@ -35,7 +35,7 @@ export async function startDaemon(
   const files = disk.files({ turn: pause, failure: () => undefined });
   const host = { files, directory: '/cib', boot: 'boot', settings: SETTINGS, log, now: () => now, pause };
   let child: Promise<void> | undefined;
-  const runRollback = () => (child = new Children().run(driver, host.now));
+  const runRollback = (revision: string) => (child = new Children().run(driver, revision, host.now));
   const driver: Driver = await Driver.start({ ...host, openOrdering: ALONE, runRollback });
   const path = socketPaths('cib', { METRONOME_DIR: directory })[0] as string;
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });

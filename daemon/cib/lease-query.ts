@@ -6,25 +6,26 @@ import { readPatchset } from '../../cib/patch/patchset.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { openTag, serialize } from '../../cib/xml/serialize.js';
-import type { PendingConfirmation } from '../../lib/store/pending-confirmation.js';
+import type { Lease } from '../../lib/store/leases.js';
 import { versionText } from '../../lib/store/record.js';
 
 /**
- * Describes the unconfirmed change. A user restricted by ACLs sees it only if the user made it or can read the root
+ * Describes a lease. A user restricted by ACLs sees it only if the user made it or can read the root
  * element, whose attributes name the last change and its author anyway. Such a user never sees the previous values,
  * just as the user cannot read the journal.
  * @returns the XML text in chunks
  */
-export function describeTrial(
+export function describeLease(
   cib: Element,
-  pending: PendingConfirmation,
+  pending: Lease,
   { origin, options }: Request,
   access: Access | undefined,
 ): string[] | undefined {
-  const { version, user, deadline, after, inverse, stage, owner, status = '' } = pending;
+  const { version, user, deadline, after, inverse, stage, owner, supersedes, status = '' } = pending;
   if (access && origin?.user !== user && !access.canRead(cib)) return undefined;
   const trial = new Element('trial', { revision: versionText(version), user, deadline: String(deadline) });
   if (stage) trial.set('stage', stage === 'followed' && owner === undefined ? 'abandoned' : stage);
+  if (supersedes) trial.set('supersedes', supersedes.join(' '));
   if (options?.noChildren) return [serialize(trial)];
   // The oldest stored trials lack the CIB after them, so their inverse applies to the current one.
   if (!access) return [`${openTag(trial)}>`, after ?? serialize(configurationOf(cib)), inverse, status, '</trial>'];
@@ -35,7 +36,7 @@ export function describeTrial(
 }
 
 /** The elements with an id that the trial created or changed, and that still exist. */
-function changedElements(cib: Element, pending: PendingConfirmation): Set<Element> {
+function changedElements(cib: Element, pending: Lease): Set<Element> {
   const changed = new Set<string>();
   const created = new Set<string>();
   for (const { operation, path } of readPatchset(parseXml(pending.inverse)).changes) {

@@ -1,0 +1,80 @@
+/** Makes a command's temporary writes under leases, so that they end with the command. See docs/design/leases.md. */
+import type { Request } from '../../../cib/operations/request.js';
+import { isChange } from '../../../cib/operations/table.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { withCleanupGrace } from '../abort.js';
+import type { CibClient, Reply } from './client.js';
+import { forced, urgent, withCall } from './forced.js';
+import { mayBeOutdated } from './retry.js';
+import { supersededConstraints } from './trial.js';
+
+/** Pacemaker grants no lease, and its writes stay until the command releases them. */
+export class Leaseholder {
+  /** One of its writes has taken effect, or may have. */
+  hasWritten = false;
+  private readonly revisions: string[] = [];
+  private writing: Promise<unknown> = Promise.resolve();
+  private isClosed = false;
+
+  constructor(private readonly client: CibClient) {}
+
+  /** Wraps a client of the same connection, so that each of its changes takes a lease. */
+  covering<Client extends CibClient>(client: Client): Client {
+    return withCall(client, (request) => {
+      if (!isChange(request.operation) || request.options?.dryRun) return client.call(request);
+      if (this.isClosed) return Promise.reject(new CibError('ECANCELED'));
+      const writing = withCleanupGrace(() => this.write(client, request));
+      this.writing = writing.catch(() => undefined);
+      return writing;
+    });
+  }
+
+  private async write(client: CibClient, request: Request): Promise<Reply> {
+    // The name belongs to the present connection, and the client may have reconnected since an earlier write.
+    const owner = client.backend === 'live' ? (await client.call({ operation: 'follow' })).output?.id : undefined;
+    const reply = await client.call(owner === undefined ? request : { ...request, lease: { owner } }).catch((error) => {
+      this.hasWritten ||= !mayBeOutdated(error) && !(error instanceof CibError && error.code === 'EACCES');
+      throw error;
+    });
+    const { adminEpoch, epoch, numUpdates } = reply.version;
+    if (owner !== undefined) this.revisions.push(`${adminEpoch}.${epoch}.${numUpdates}`);
+    this.hasWritten = true;
+    return reply;
+  }
+
+  /** Refuses further writes, and waits for one that is under way. */
+  async close(): Promise<void> {
+    this.isClosed = true;
+    await this.writing;
+  }
+
+  /** The ids of other commands' temporary constraints that its writes have replaced. */
+  async superseded(): Promise<string[]> {
+    return (await Promise.all(this.revisions.map((each) => supersededConstraints(this.client, each)))).flat();
+  }
+
+  /**
+   * Runs the command's own release, and ends the leases. If the release fails, the cluster is asked to revert them.
+   * @throws what the release throws
+   */
+  async releasing<T>(release: () => Promise<T>): Promise<T> {
+    await this.close();
+    const result = await release().catch(async (error: unknown) => {
+      await this.send((revision) => ({ operation: 'rollback', lease: { step: 'claim', revision } }));
+      throw error;
+    });
+    await this.end();
+    return result;
+  }
+
+  /** Whatever is left of its writes stays. */
+  end(): Promise<void> {
+    return this.send((revision) => ({ operation: 'confirm', lease: { revision } }));
+  }
+
+  /** A lease that the request does not reach ends with the connection. */
+  private async send(requestFor: (revision: string) => Request): Promise<void> {
+    const client = urgent(forced(this.client));
+    for (const revision of this.revisions.splice(0)) await client.call(requestFor(revision)).catch(ignoreCibError);
+  }
+}
