@@ -98,6 +98,7 @@ export const SLOW_TESTS = [
   'shell/terminal/decoration',
   'shell/terminal/editor/view',
   'simulator/cleanups',
+  'simulator/leases',
   'simulator/trials',
   'tools/cibadmin',
   'tools/clone-ids',

@@ -1,14 +1,19 @@
 /** Makes a command's temporary writes under leases, so that they end with the command. See docs/design/leases.md. */
 import type { Request } from '../../../cib/operations/request.js';
 import { isChange } from '../../../cib/operations/table.js';
-import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError, ignoreCode } from '../../../cib/result/error.js';
 import { withCleanupGrace } from '../abort.js';
 import type { CibClient, Reply } from './client.js';
 import { forced, urgent, withCall } from './forced.js';
 import { mayBeOutdated } from './retry.js';
 import { supersededConstraints } from './trial.js';
 
-/** Pacemaker grants no lease, and its writes stay until the command releases them. */
+/** @returns undefined if this CIB grants no lease, as on Pacemaker */
+async function ownerOf(client: CibClient): Promise<string | undefined> {
+  if (client.backend !== 'live') return undefined;
+  return (await client.call({ operation: 'follow' }).catch(ignoreCode('EPROTONOSUPPORT')))?.output?.id;
+}
+
 export class Leaseholder {
   /** One of its writes has taken effect, or may have. */
   hasWritten = false;
@@ -31,7 +36,7 @@ export class Leaseholder {
 
   private async write(client: CibClient, request: Request): Promise<Reply> {
     // The name belongs to the present connection, and the client may have reconnected since an earlier write.
-    const owner = client.backend === 'live' ? (await client.call({ operation: 'follow' })).output?.id : undefined;
+    const owner = await ownerOf(client);
     const reply = await client.call(owner === undefined ? request : { ...request, lease: { owner } }).catch((error) => {
       this.hasWritten ||= !mayBeOutdated(error) && !(error instanceof CibError && error.code === 'EACCES');
       throw error;

@@ -12,6 +12,9 @@ import type { Daemons } from '../../../lib/command/daemons.js';
 import { withoutSignalHandlers } from '../../../lib/os/before-signal.js';
 import type { ShellOptions } from '../../../shell/session.js';
 import type { Editor } from '../../../shell/terminal/editor/editor.js';
+import { capture, runEmbedded } from '../../../tools/embedded.js';
+import { NOUNS } from '../../../tools/pcs/nouns.js';
+import { runLine } from '../../../tools/pcs/run.js';
 import { bench } from '../../shell/harness.js';
 import { EPOCH_MS } from '../host.js';
 import type { Machine } from './machine.js';
@@ -24,6 +27,8 @@ const REQUEST_TIMEOUT_MS = 10_000;
 /** A program on a simulated node. */
 export class Program {
   isDone = false;
+  /** It sends nothing more, but keeps its connections. */
+  isSuspended = false;
   /** Called when it has sent a request to the CIB manager. */
   onRequest = (_request: Request): void => {};
   private waiting = 0;
@@ -37,7 +42,7 @@ export class Program {
 
   /** Simulated time must not pass meanwhile. */
   get isComputing(): boolean {
-    return !this.isDone && this.waiting === 0 && !this.process.hasCrashed;
+    return !this.isDone && this.waiting === 0 && !this.process.hasCrashed && !this.isSuspended;
   }
 
   readonly now = (): number => EPOCH_MS + this.site.timeline.now;
@@ -51,7 +56,7 @@ export class Program {
       ...client,
       call: (request) => {
         const reply = this.awaited(() => client.call(request));
-        this.onRequest(request);
+        if (!this.isSuspended) this.onRequest(request);
         return reply;
       },
       queryText: (request) => this.awaited(() => client.queryText(request)),
@@ -92,6 +97,21 @@ export class Program {
     return JSON.parse(stdout());
   }
 
+  /** Runs pcs or a tool, and returns its exit status. */
+  async tool(line: string): Promise<number> {
+    const [name = '', ...args] = line.split(' ');
+    const { cib, sleep, daemons } = this;
+    const embedder = { ...daemons, env: {}, now: () => new Date(this.now()), sleep, cib };
+    const run = () =>
+      name === 'pcs'
+        ? capture(embedder, (make, streams) => runLine(NOUNS, args, make, streams))
+        : runEmbedded(embedder, name, args);
+    const { status } = await withoutSignalHandlers(run).finally(() => {
+      this.isDone = true;
+    });
+    return status;
+  }
+
   /**
    * Types lines at the prompt of a terminal.
    * @param answer gets what was printed since the last question; time may pass until it resolves
@@ -126,7 +146,7 @@ export class Program {
 
   /** A process that was killed sends nothing more. */
   private awaited<T>(begin: () => Promise<T>): Promise<T> {
-    if (this.process.hasCrashed) return new Promise(() => {});
+    if (this.process.hasCrashed || this.isSuspended) return new Promise(() => {});
     this.waiting++;
     return begin().finally(() => this.waiting--);
   }
