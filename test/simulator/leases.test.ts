@@ -78,7 +78,7 @@ class Stage extends TrialShop {
   async run(line: string): Promise<number> {
     const program = this.begin(line);
     let writes = 0;
-    program.onRequest = (request) => {
+    program.onReply = (request) => {
       writes += Number(isWrite(request));
     };
     await playUntil(this.site, this.programs, () => program.isDone);
@@ -90,8 +90,8 @@ class Stage extends TrialShop {
   async suspend(line: string, write: number, machine = this.site.dc as Machine): Promise<Program> {
     const program = this.begin(line, machine);
     let writes = 0;
-    program.onRequest = (request) => {
-      program.isSuspended = isWrite(request) && ++writes === write;
+    program.onReply = (request) => {
+      program.isSuspended ||= isWrite(request) && ++writes === write;
     };
     await playUntil(this.site, this.programs, () => program.isSuspended || program.isDone);
     await this.pass(200);
@@ -123,9 +123,12 @@ class Stage extends TrialShop {
   /** Waits until all nodes are back, and the cluster is idle. */
   async recover(): Promise<void> {
     await this.pass(RECOVERY_MS / 2);
-    this.site.bootAll();
-    await this.pass(RECOVERY_MS / 2);
-    await playUntil(this.site, this.programs, () => this.site.isIdle);
+    // A node that boots during its fencing goes down again.
+    for (let round = 0; round === 0 || !this.site.isIdle; round++) {
+      assert(round < 10, 'the cluster becomes idle');
+      this.site.bootAll();
+      await this.pass(RECOVERY_MS / 2);
+    }
   }
 
   /** Each resource of the configuration runs as often as it should, and never ran more often. */
@@ -190,7 +193,9 @@ for (const [line, colleague, kept] of [
   t.test(`the revert of \`${line}\` keeps \`${colleague}\``, async (t) => {
     const stage = await Stage.start(t);
     await stage.reset();
+    const before = await stage.text();
     const program = await stage.suspend(line, 1);
+    t.not(await stage.text(), before);
     await stage.run(colleague);
     program.process.crash();
     await stage.pass(10_000);

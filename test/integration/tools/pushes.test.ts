@@ -221,7 +221,7 @@ t.test('the cluster completes a killed restart, and leaves the configuration as 
     rm db.gate; exec 3>&-; until grep -q 'start app' ${log}; do sleep 0.1; done; crm_resource --wait`);
   t.same(actions(), ['stop app app db fs', 'stop db db fs', 'start db', 'start app']);
   t.equal(await must('cibadmin -Q -o resources'), before);
-  t.match(await must('crm cib log'), 'end of an abandoned restart');
+  t.match(await must('crm cib log'), 'its command has ended');
 });
 
 t.test('a backup from the middle of a restart stops nothing, and starts nothing that was stopped since', async (t) => {

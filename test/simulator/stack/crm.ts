@@ -31,6 +31,8 @@ export class Program {
   isSuspended = false;
   /** Called when it has sent a request to the CIB manager. */
   onRequest = (_request: Request): void => {};
+  /** Called when such a request has succeeded. */
+  onReply = (_request: Request): void => {};
   private waiting = 0;
   private onClose = (): void => {};
 
@@ -56,7 +58,8 @@ export class Program {
       ...client,
       call: (request) => {
         const reply = this.awaited(() => client.call(request));
-        if (!this.isSuspended) this.onRequest(request);
+        this.onRequest(request);
+        reply.then(() => this.onReply(request), () => {});
         return reply;
       },
       queryText: (request) => this.awaited(() => client.queryText(request)),
@@ -85,7 +88,7 @@ export class Program {
   async crm(home: string, line: string, options: Partial<ShellOptions>) {
     const { cib, sleep, daemons } = this;
     const { run, stdout } = bench(home, {
-      outside: { cib, sleep, daemons },
+      outside: { cib, sleep, daemons, currentDc: async () => this.site.dc?.node.name },
       env: { CIB_file: '', METRONOME_DIR: home },
       clock: this.now,
       options: { ...options, format: 'json', settings: [['core.check_frequency', 'never']] },
