@@ -35,7 +35,9 @@ class Stage extends TrialShop {
     super(new Random(1));
     const { reality } = this.site;
     reality.onChange(() => {
-      const copies = [['data', 'store'], ['ip'], ['web'], ['other']].map((ids) => ids.flatMap((id) => reality.places(id)));
+      const copies = [['data', 'store'], ['ip'], ['web'], ['other']].map((ids) =>
+        ids.flatMap((id) => reality.places(id)),
+      );
       for (const nodes of copies) if (nodes.length > 1) this.doubles.add(nodes.join());
     });
   }
@@ -63,7 +65,9 @@ class Stage extends TrialShop {
     const pinned = this.pristine.clone();
     pinned.child('constraints')?.append(parseXml('<rsc_location id="away" rsc="data" node="node1" score="INFINITY"/>'));
     for (const input of [pinned, this.pristine]) {
-      assert(await this.reply(this.site.change(this.site.dc, { operation: 'replace', section: 'configuration', input })));
+      assert(
+        await this.reply(this.site.change(this.site.dc, { operation: 'replace', section: 'configuration', input })),
+      );
       await this.settle();
     }
   }
@@ -138,7 +142,9 @@ class Stage extends TrialShop {
     const ids = ['data', 'store', 'ip', 'web', 'other', 'agent'].filter((id) => cib.includes(`<primitive id="${id}"`));
     return [
       ...[...this.doubles].map((nodes) => `a resource ran on ${nodes}`),
-      ...ids.flatMap((id) => (reality.places(id).length === (id === 'agent' ? nodelist.length : 1) ? [] : `${id} is down`)),
+      ...ids.flatMap((id) =>
+        reality.places(id).length === (id === 'agent' ? nodelist.length : 1) ? [] : `${id} is down`,
+      ),
       ...(cib.match(/held-for-[\w-]+|cli-(?:prefer|ban)[\w-]+|pcs-relocate[\w-]+|failed_rollback/g) ?? []),
     ];
   }

@@ -11,11 +11,14 @@ import { acknowledged, whileWriting } from '../harness/debian/writer.js';
 /** It is "not installed" unless /usr/local/bin is in its PATH. */
 const AGENT = `#!/bin/sh
 [ "$1" = meta-data ] || command -v sitetool >/dev/null || exit 5
+[ "$1" != stop ] || while [ -e /run/gate-$OCF_RESOURCE_INSTANCE ]; do sleep 0.1; done
 exec /usr/lib/ocf/resource.d/pacemaker/Dummy "$@"`;
 
 const RESOURCES = `primitive app ocf:site:App op monitor interval=5s meta resource-stickiness=1000
 location app-start app 100: node3
 location app-next app 50: node2
+primitive leased ocf:site:App
+location leased-place leased inf: node1
 primitive db ocf:pacemaker:Stateful op monitor interval=10s role=Promoted op monitor interval=11s role=Unpromoted
 clone dbs db meta promotable=true
 ${Array.from({ length: 30 }, (_, index) => `primitive r${index} ocf:pacemaker:Dummy op monitor interval=5s`).join('\n')}
@@ -166,6 +169,22 @@ async function checkRolledBack(t: Test, hosts: DebianHosts): Promise<void> {
   });
 }
 
+async function suspendRestart(t: Test, hosts: DebianHosts): Promise<void> {
+  const restart = 'setsid /usr/sbin/crm resource restart leased </dev/null >/dev/null 2>&1 & echo $! >/run/restart.pid';
+  await hosts.run('node1', `touch /run/gate-leased; ${restart}`);
+  await hosts.until('node1', 'cibadmin -Q -o resources | grep held-for');
+  await hosts.run('node1', 'kill -STOP $(cat /run/restart.pid); rm /run/gate-leased; crm_resource --wait');
+  t.match(await hosts.each((host) => hosts.run(host, 'cat /var/lib/pacemaker/cib/leases')), Array(3).fill('@node1'));
+}
+
+async function killRestart(t: Test, hosts: DebianHosts): Promise<void> {
+  t.match(await hosts.run('node3', SERVICES), 'held-for', 'the lease has outlasted the downgrade of a node');
+  await hosts.run('node1', 'kill -KILL $(cat /run/restart.pid)');
+  await hosts.until('node1', 'test -e /run/Dummy-leased.state');
+  await checkPending(t, hosts);
+  await assertNoProtocolErrors(t, hosts);
+}
+
 const STAGES: Record<string, Stage> = {
   async 'the previous release runs the services'(t, hosts) {
     await installPackage(hosts, buildPackage('deb', previousBuild()));
@@ -183,7 +202,9 @@ const STAGES: Record<string, Stage> = {
   'a service fails over from the previous release': (t, hosts) => failOver(t, hosts, 'node3', 'node2'),
   'the others upgrade': (t, hosts) => upgrade(t, hosts, '', []),
   'a trial begins on this release': beginTrial,
+  'a restart hangs under its lease': suspendRestart,
   'one node goes back': (t, hosts) => upgrade(t, hosts, '--back node3', ['node3']),
+  'the restart is killed, and reverted beside the previous release': killRestart,
   'a service fails over to the previous release': (t, hosts) => failOver(t, hosts, 'node2', 'node3'),
   'both releases have the trial': checkPending,
   'the others go back': (t, hosts) => upgrade(t, hosts, '--back', hosts.names),

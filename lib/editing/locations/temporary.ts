@@ -44,11 +44,11 @@ function writtenBy({ base, cib }: Edits): Element[] {
 
 /** Respells the scores of a move's constraints in `cib`, so that a later plain move or ban changes them. */
 export function markTemporary(edits: Edits): void {
-  for (const each of writtenBy(edits))
-    each.set('score', each.get('score')?.startsWith('-') ? BAN_SCORE : PIN_SCORE);
+  for (const each of writtenBy(edits)) each.set('score', each.get('score')?.startsWith('-') ? BAN_SCORE : PIN_SCORE);
 }
 
-const isTemporary = (constraint: Element | undefined): boolean => [PIN_SCORE, BAN_SCORE].includes(constraint?.get('score') ?? '');
+const isTemporary = (constraint: Element | undefined): boolean =>
+  [PIN_SCORE, BAN_SCORE].includes(constraint?.get('score') ?? '');
 
 /** Whether another command has written the constraints of these edits again, and not as temporary ones. */
 export function areTakenOver(edits: Edits, current: Element): boolean {

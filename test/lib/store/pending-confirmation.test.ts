@@ -87,6 +87,30 @@ t.test('a change that is confirmed stays', async (t) => {
   t.match(await documentOf(life), 'name="a" value="1"');
 });
 
+/** Its owner is a connection to an earlier daemon, so the next tick finds it lost. */
+const leased = (name: string): Request => ({ ...option(name, '1'), lease: { owner: '1-1@gone' } });
+
+t.test('a lease is no trial, and only its author or an administrator ends it', async (t) => {
+  const life = await start(freshDisk(), { now: 1_700_000_000_000 });
+  for (const name of ['a', 'b']) t.equal(await ask(life, leased(name), 'alice'), 'done');
+  t.equal(await ask(life, { operation: 'trial' }), 'done', 'the reply is empty');
+  t.equal(await ask(life, { operation: 'confirm' }), 'ENXIO');
+  t.equal(await ask(life, option('c', '1', MINUTE)), 'done');
+  const end: Request = { operation: 'confirm', lease: { revision: '0.2.0' } };
+  t.equal(await ask(life, end, 'bob'), 'EACCES');
+  t.equal(await ask(life, end, 'alice'), 'done');
+  await tick(life);
+  t.same((await documentOf(life)).match(/(?<=name=")[abc](?=")/g), ['a', 'c']);
+});
+
+t.test('an unprivileged user has at most 16 leases', async (t) => {
+  const life = await start(freshDisk(), { now: 1_700_000_000_000 });
+  for (let count = 0; count < 16; count++) await ask(life, leased(`n${count}`), 'alice');
+  t.equal(await ask(life, leased('more'), 'alice'), 'EBUSY');
+  t.notMatch(await documentOf(life), 'more');
+  t.equal(await ask(life, leased('more'), 'bob'), 'done');
+});
+
 t.test('a trial survives a crash of the daemon', async (t) => {
   const clock = { now: 1_700_000_000_000 };
   const disk = freshDisk();

@@ -59,7 +59,10 @@ export class Program {
       call: (request) => {
         const reply = this.awaited(() => client.call(request));
         this.onRequest(request);
-        reply.then(() => this.onReply(request), () => {});
+        reply.then(
+          () => this.onReply(request),
+          () => {},
+        );
         return reply;
       },
       queryText: (request) => this.awaited(() => client.queryText(request)),
