@@ -40,7 +40,7 @@ t.test('an operation has the plan id of crm, and acts only once it is approved',
   };
   try {
     await operate('resource restart a', 'resource restart a', `cibadmin -Q --xpath "//lrm_resource[@id='a']"`);
-    t.match(await operate('resource move a node3', 'resource move a node3', 'crm_resource -W -r a'), 'node3');
+    t.match(await operate('resource move a node3', 'resource move a node3 --clear', 'crm_resource -W -r a'), 'node3');
     t.notMatch(await succeed('cibadmin -Q -o constraints'), 'cli-');
     await t.test('a move whose start fails has a verdict with that failure', async (t) => {
       const state = join(directory, 'state');

@@ -204,7 +204,13 @@ async function moveAndClear(context: PcsContext, id: string, node: string | unde
   const removed = await temporary.during(async () => {
     await context.writeTemporary(checked, temporary);
     reports.info(`Location constraint to move resource '${id}' has been created`);
-    await wait();
+    await wait().catch(async (error: unknown) => {
+      if (!(error instanceof Refused)) throw error;
+      // `--wait=n` limits the wait, not the move.
+      await temporary.settle();
+      reports.warning(constraintLeft(id, node));
+      throw error;
+    });
     return clearMove(move, checked, temporary, context.write).catch((error: unknown) => {
       if (!(error instanceof MoveRefused)) throw error;
       throw new Refused(`${obstacleText(error.obstacle, id, strict)} ${constraintLeft(id, node)}`);
