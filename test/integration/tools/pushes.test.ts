@@ -81,13 +81,12 @@ t.test('an interrupted removal puts a constraint with sets back', async (t) => {
   t.equal(await must('cibadmin -Q -o configuration'), before);
 });
 
-t.test('the undo of the hold puts back what a killed removal has cut', async (t) => {
+t.test('the cluster reverts the hold of a killed removal', async (t) => {
   await configure('group g fs app', 'order o Mandatory: db g');
   const before = await must('cibadmin -Q -o configuration');
   await must(`mkfifo fs.gate; ${remove("//primitive[@id!='app'] | //rsc_order")}
     cibadmin --replace --xml-file new.xml & exec 3>fs.gate; kill -KILL $!; wait $! || true; rm fs.gate; exec 3>&-; crm_resource --wait`);
-  const [revision] = (await must('crm cib log | tail -1')).split(' ');
-  await must(`crm -w cib undo ${revision}`);
+  await must("until crm cib log | tail -1 | grep -q 'its command has ended'; do sleep 0.1; done; crm_resource --wait");
   t.equal(await must('cibadmin -Q -o configuration'), before);
 });
 
@@ -96,8 +95,7 @@ t.test('the undo of a removal puts the constraints and the order of a group back
   const before = await must('cibadmin -Q -o configuration');
   await must(`${remove("//primitive[@id!='app'] | //rsc_order")}; cibadmin --replace --xml-file new.xml`);
   const after = await must('cibadmin -Q -o configuration');
-  const [revision] = (await must('crm cib log | tail -1')).split(' ');
-  await must(`crm -w cib undo ${revision}`);
+  await must("until crm cib log | tail -1 | grep -q 'its command has ended'; do sleep 0.1; done; crm_resource --wait");
   t.equal(await must('cibadmin -Q -o configuration'), before);
   await must(`crm -w cib redo ${revision}`);
   t.equal(await must('cibadmin -Q -o configuration'), after);
