@@ -3,7 +3,7 @@ import { isTrue } from '../options/boolean.js';
 import { resourceView } from '../view/view.js';
 import type { Element } from '../xml/element.js';
 import { pairsOf } from './context.js';
-import { lacksTarget } from './fence-targets.js';
+import { targetProblem } from './fence-targets.js';
 import { isRemoteConnection } from './implicit.js';
 import { intervalMs } from './interval.js';
 import type { Build } from './kinds/kind.js';
@@ -122,7 +122,7 @@ function readMeta(resource: Resource): void {
   resource.stickiness = score(resource, 'resource-stickiness', 0, 'unpack_stickiness');
   resource.migrationThreshold = score(resource, 'migration-threshold', 1_000_000, 'unpack_migration_threshold');
   if (xml.get('class')?.toLowerCase() === 'stonith') {
-    cluster.haveFencing ||= !cluster.safeguards || !lacksTarget(cluster.cib, resourceView(xml, cluster.cib));
+    cluster.haveFencing ||= !cluster.safeguards || !targetProblem(cluster.cib, resourceView(xml, cluster.cib));
     resource.fenceDevice = true;
   }
   resource.requires = unpackRequires(resource, meta.get('requires'));

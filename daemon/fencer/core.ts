@@ -10,7 +10,7 @@ import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import { includesName } from '../../lib/fencing/device.js';
 import { raceDelay } from '../../lib/fencing/race.js';
-import { isAssigned, Topology, targetText } from '../../lib/fencing/topology.js';
+import { Topology, targetText } from '../../lib/fencing/topology.js';
 import { invariant } from '../../lib/os/invariant.js';
 import type { ClusterEvent } from '../../lib/os/logging/events.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
@@ -43,7 +43,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   readonly topology = new Topology();
   readonly history = new FencingHistory();
   /** From the CIB: which nodes self-fence, their permanent attributes, and the delays of a race. */
-  configuration: Pick<Configuration, 'watchdog' | 'hasAttribute' | 'race' | 'banned'> = {
+  configuration: Pick<Configuration, 'watchdog' | 'hasAttribute' | 'race' | 'banned' | 'nodes'> = {
     watchdog: undefined,
     hasAttribute: () => false,
   };
@@ -69,13 +69,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       log: this.log,
       random: settings.random,
     });
-    this.local.isAssigned = (device, target) =>
-      isAssigned(
-        this.configuration.banned,
-        this.topology.levelsOf(target, this.configuration.hasAttribute),
-        device,
-        target,
-      );
+    this.local.site = () => this.topology.siteOf(this.configuration);
     this.readiness = new Readiness(!settings.followsCib);
     this.delegate = new Delegate(this.local, this.readiness, {
       node: settings.node,

@@ -1,3 +1,4 @@
+import type { FenceSite } from '../../cib/cluster/fence-targets.js';
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import type { DeviceResult, FencingActionName, FencingDevice } from '../../lib/clients/fencer/fencer.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
@@ -104,8 +105,7 @@ export class LocalDevices {
   readonly agents = new AgentCatalog((effect) => this.output.effect(effect));
   /** The names of the cluster's nodes. */
   nodes: readonly string[] = [];
-  /** Whether a level or a ban gives a device this target. */
-  isAssigned: (device: string, target: string) => boolean = () => false;
+  site: () => FenceSite = () => ({ nodes: [], levelDevices: () => undefined, banned: () => undefined });
   /** The peers have yet to be notified of a change of `switching`. */
   needsAnnouncement = false;
   private commands: Command[] = [];

@@ -1,3 +1,4 @@
+import { matchedTargets } from '../../cib/cluster/host-list.js';
 import { WATCHDOG_AGENT } from '../../cib/options/watchdog.js';
 import {
   confusesTarget,
@@ -6,7 +7,6 @@ import {
   includesName,
   lacksHostArgument,
   listsStatically,
-  matchedTargets,
   mayHitAnother,
   supports,
 } from '../../lib/fencing/device.js';
@@ -16,6 +16,7 @@ import { isEligible, type LocalDevices, type LocalOutput } from './local.js';
 const TARGET_LIST_LIFETIME_MS = 60_000;
 /** Exit statuses of `status` for a known target: powered on, or off. */
 const KNOWN_TARGET: ReadonlySet<number> = new Set([0, 2]);
+const NOT_ITS_TARGET = 'It cannot select a target, and the configuration does not give it only this one';
 
 export interface DeviceQuery {
   readonly target: string;
@@ -68,13 +69,17 @@ export function findDevices(
       record(device.id, false, 'pcmk_host_map gives the port of that name to another node');
       return;
     }
-    if (mayHitAnother(device, target, local.isAssigned(device.id, target))) {
-      record(device.id, false, 'It cannot select a target, and no host list, map or level gives it this one');
+    const decide = (can: boolean, why: string): void => {
+      const hitsAnother = can && mayHitAnother(device, target, local.site(), device.listed?.targets ?? []);
+      record(device.id, can && !hitsAnother, hitsAnother ? NOT_ITS_TARGET : why);
+    };
+    if (mayHitAnother(device, target, local.site())) {
+      record(device.id, false, NOT_ITS_TARGET);
       return;
     }
     const eligibility = checkEligibility(device, node, query, now);
     if (eligibility.kind === 'known') {
-      record(device.id, eligibility.can, eligibility.why);
+      decide(eligibility.can, eligibility.why);
       return;
     }
     const request = {
@@ -86,8 +91,7 @@ export function findDevices(
       client: 'pacemaker-fenced',
     };
     const onResult = (exit: number, output: string) =>
-      record(
-        device.id,
+      decide(
         eligibility.action === 'status' ? KNOWN_TARGET.has(exit) : cacheTargetList(device, query, exit, output, now),
         hostCheck(device),
       );

@@ -20,21 +20,16 @@ import type { FencingDevice, FencingLevel, LevelTarget } from '../clients/fencer
 import { isSameName } from '../clients/membership/registry.js';
 import { schedule } from '../scheduler/schedule.js';
 import { type RaceSettings, raceSettings } from './race.js';
+import type { SiteFacts } from './topology.js';
 
 /** The fencing configuration in the CIB, as it applies to one node. */
-export interface Configuration {
+export interface Configuration extends SiteFacts {
   /** Devices that this node may use. */
   readonly devices: readonly FencingDevice[];
   readonly levels: readonly FencingLevel[];
-  /** The names of all nodes. */
-  readonly nodes?: readonly string[];
   /** Nodes that self-fence within `timeout` milliseconds. */
   readonly watchdog: { readonly timeout: number; readonly nodes: readonly string[] } | undefined;
   readonly race?: RaceSettings;
-  /** By device, the node that its ban makes its target. */
-  readonly banned?: ReadonlyMap<string, string>;
-  /** Whether a node has this permanent attribute. */
-  hasAttribute(node: string, name: string, value: string): boolean;
 }
 
 export interface ReadOptions {

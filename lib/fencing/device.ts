@@ -1,4 +1,5 @@
-import { assumedTraits, fixedPort, hasHostList, selectsTarget } from '../../cib/cluster/fence-targets.js';
+import { asksAgent, assumedTraits, type FenceSite, targetsOf } from '../../cib/cluster/fence-targets.js';
+import { matchedTargets, readAliases } from '../../cib/cluster/host-list.js';
 import { toSeconds } from '../../cib/cluster/interval.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { tryInterval } from '../../cib/time/interval.js';
@@ -79,34 +80,6 @@ export function makeDevice(registered: FencingDevice, traits: AgentTraits): Devi
   };
 }
 
-/** Parses a host map such as `node1:1;node2:2,3`. Spaces and `=` are separators too. A backslash escapes. */
-export function readAliases(map = ''): ReadonlyMap<string, string> {
-  const pairs = (map.match(/(?:\\.|[^;\s])+/g) ?? []).flatMap((mapping) => {
-    const [, node, port] = /^([^:=]+)[:=](.+)$/.exec(mapping) ?? [];
-    return node === undefined || port === undefined
-      ? []
-      : [[node.toLowerCase(), port.replace(/\\(.)/g, '$1')] as const];
-  });
-  return new Map(pairs);
-}
-
-/** The names in `pcmk_host_list` or the output of `list`, without the power states that some agents add. */
-export function readTargets(text: string): string[] {
-  return text
-    .split(/\n|\\n/)
-    .filter((line) => !/invalid|variable/.test(line))
-    .flatMap((line) => line.split(/[\s,;]+/))
-    .filter((entry) => entry !== '' && !/^(?:on|off)$/i.test(entry));
-}
-
-/**
- * The targets that such a list matches. As in Pacemaker, `node1:running` names `node1`. The whole entry counts too,
- * because `pcmk_host_map` may name a port such as `1:3`.
- */
-export const matchedTargets = (text: string): string[] => [
-  ...new Set(readTargets(text).flatMap((entry) => [entry, ...readTargets(entry.replace(/[^\w.-].*/, ''))])),
-];
-
 export const includesName = (names: readonly string[], name: string): boolean =>
   names.some((one) => isSameName(one, name));
 
@@ -150,15 +123,17 @@ export const confusesTarget = ({ aliases }: Device, target: string, nodes: reado
   [...aliases].some(([node, port]) => isSameName(port, target) && includesName(nodes, node));
 
 /**
- * Whether the device cannot select its target, and nothing says that its machine is this node.
- * @param isAssigned a level of the target has the device, or a ban implies the target
+ * Whether the device cannot select its target, and its machine is not known to be this node.
+ * @param listed the agent's answer to `list`. Without it, a device whose target depends on that answer passes.
  */
-export function mayHitAnother(device: Device, target: string, isAssigned: boolean): boolean {
-  const { agent, parameters, traits } = device;
-  if (selectsTarget(agent, parameters, traits.isAddressed ?? assumedTraits(agent).isAddressed)) return false;
-  if (hasHostList(parameters)) return !listsStatically(device, target);
-  const port = fixedPort(parameters);
-  return !isAssigned && !(port === undefined ? hostCheck(device) === 'dynamic-list' : isSameName(port, target));
+export function mayHitAnother(device: Device, target: string, site: FenceSite, listed?: readonly string[]): boolean {
+  const { agent, traits } = device;
+  const { isAddressed = assumedTraits(agent).isAddressed } = traits;
+  const known = { isAddressed, hasList: hostCheck(device) === 'dynamic-list' };
+  const targets = targetsOf(device, known, site, listed);
+  if (!targets) return false;
+  if (targets.length !== 1) return listed !== undefined || !asksAgent(device, known);
+  return !includesName(targets, target);
 }
 
 /**

@@ -1,5 +1,15 @@
+import { distinct, type FenceSite } from '../../cib/cluster/fence-targets.js';
 import { posixPattern } from '../../cib/posix/pattern.js';
 import type { FencingLevel, LevelTarget } from '../clients/fencer/fencer.js';
+
+export interface SiteFacts {
+  /** The names of all nodes. */
+  readonly nodes?: readonly string[];
+  /** By device, the node that its ban makes its target. */
+  readonly banned?: ReadonlyMap<string, string>;
+  /** Whether a node has this permanent attribute. */
+  hasAttribute(node: string, name: string, value: string): boolean;
+}
 
 /** Devices by level, for one target. */
 export type Levels = ReadonlyMap<number, readonly string[]>;
@@ -71,18 +81,17 @@ export class Topology {
     const used = [...(entry?.levels ?? [])].filter(([, devices]) => devices.length > 0).sort(([a], [b]) => a - b);
     return used.length === 0 ? undefined : new Map(used);
   }
-}
 
-/**
- * Whether a level or a ban gives a device this target.
- * @param banned by device, the node that its ban makes its target
- * @param levels those of the target
- */
-export const isAssigned = (
-  banned: ReadonlyMap<string, string> | undefined,
-  levels: Levels | undefined,
-  device: string,
-  target: string,
-): boolean =>
-  [...(levels?.values() ?? [])].some((ids) => ids.includes(device)) ||
-  banned?.get(device)?.toLowerCase() === target.toLowerCase();
+  /** What these levels and the configuration say about the devices' targets. */
+  siteOf({ nodes = [], banned, hasAttribute }: SiteFacts): FenceSite {
+    const named = [...this.entries.values()].flatMap(({ target }) => (target.kind === 'name' ? target.name : []));
+    return {
+      nodes: distinct([...nodes, ...named]),
+      levelDevices: (node) => {
+        const levels = this.levelsOf(node, hasAttribute);
+        return levels && [...levels.values()].flat();
+      },
+      banned: (device) => banned?.get(device),
+    };
+  }
+}

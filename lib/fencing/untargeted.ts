@@ -1,11 +1,11 @@
 import {
-  isUnassigned,
-  lacksTarget,
-  missingTargetFix,
-  missingTargetText,
+  type TargetProblem,
   type TargetTraits,
+  targetFix,
+  targetProblem,
+  targetProblemText,
 } from '../../cib/cluster/fence-targets.js';
-import { configuredPrimitives, type ResourceView } from '../../cib/view/view.js';
+import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { AgentCatalog } from '../agents/catalog.js';
 import type { AgentMetadata } from '../agents/metadata.js';
@@ -16,21 +16,25 @@ const traitsIn = ({ parameters, actions }: AgentMetadata): TargetTraits => ({
 });
 
 /**
- * The fence devices that cannot select a target and have none, by their agents' metadata.
+ * The fence devices that cannot select a target and do not have exactly one, by their agents' metadata.
  * @param agents without it, or without an agent's metadata, only the well-known agents are recognised
  */
 export async function untargetedDevices(
   cib: Element,
   agents?: Pick<AgentCatalog, 'metadata'>,
-): Promise<ResourceView[]> {
-  const found: ResourceView[] = [];
-  for (const device of configuredPrimitives(cib).filter((each) => each.isFenceDevice && isUnassigned(cib, each))) {
+): Promise<TargetProblem[]> {
+  const found: TargetProblem[] = [];
+  const worstCase: TargetTraits = { isAddressed: true, hasList: false };
+  for (const device of configuredPrimitives(cib).filter(({ isFenceDevice }) => isFenceDevice)) {
+    // Reading metadata runs the agent.
+    if (!targetProblem(cib, device, worstCase)) continue;
     const metadata = device.agent && (await agents?.metadata(device.agent));
-    if (lacksTarget(cib, device, metadata && traitsIn(metadata))) found.push(device);
+    const problem = targetProblem(cib, device, metadata && traitsIn(metadata));
+    if (problem) found.push(problem);
   }
   return found;
 }
 
 /** One line for each such device, with its fix. */
 export const untargetedLines = async (cib: Element, agents?: Pick<AgentCatalog, 'metadata'>): Promise<string[]> =>
-  (await untargetedDevices(cib, agents)).map(({ id }) => `${missingTargetText(id)}. Run: ${missingTargetFix(id)}`);
+  (await untargetedDevices(cib, agents)).map((each) => `${targetProblemText(each)}. Run: ${targetFix(each.id)}`);

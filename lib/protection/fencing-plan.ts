@@ -12,7 +12,7 @@ import {
   mayTarget,
   UNKNOWN_AGENT,
 } from '../fencing/device.js';
-import { isAssigned, type Levels, Topology } from '../fencing/topology.js';
+import { Topology } from '../fencing/topology.js';
 import type { Protection } from './protection.js';
 import { SBD_AGENTS } from './sbd-devices.js';
 
@@ -70,7 +70,7 @@ export function fencingPlan(protection: Fencers, target: string, broken: readonl
   const topology = new Topology();
   for (const level of configuration?.levels ?? []) topology.add(level);
   const configured = configuration && topology.levelsOf(target, configuration.hasAttribute);
-  const steps = usableSteps(protection, target, configured, broken);
+  const steps = usableSteps(protection, target, topology, broken);
   const levels = (configured ? [...configured.values()] : [...steps.keys()].map((id) => [id]))
     .filter((ids) => ids.every((id) => steps.has(id)))
     .map((ids) => ids.flatMap((id) => steps.get(id) ?? []));
@@ -78,7 +78,7 @@ export function fencingPlan(protection: Fencers, target: string, broken: readonl
   const lastLevel = [...(configured?.values() ?? [])].at(-1);
   const obstacle = lastLevel?.find((id) => !steps.has(id) || steps.get(id)?.device.agent === KDUMP_AGENT);
   const isOffered = (id: string): boolean =>
-    usableSteps({ ...protection, rehearsals: new Map() }, target, configured, []).has(id);
+    usableSteps({ ...protection, rehearsals: new Map() }, target, topology, []).has(id);
   return {
     target,
     levels,
@@ -95,13 +95,15 @@ export function fencingPlan(protection: Fencers, target: string, broken: readonl
 function usableSteps(
   { fencers, rehearsals, sbd }: Fencers,
   target: string,
-  levels: Levels | undefined,
+  topology: Topology,
   broken: readonly FencingDevice[],
 ): Map<string, FencingStep> {
   const disks = [...sbd.values()].flatMap(({ headers }) => headers);
   const steps = new Map<string, FencingStep>();
-  for (const [survivor, { devices, nodes = [], banned }] of fencers) {
+  for (const [survivor, configuration] of fencers) {
     if (survivor === target) continue;
+    const { devices, nodes = [] } = configuration;
+    const site = topology.siteOf(configuration);
     const rehearsal = rehearsals.get(survivor);
     for (const configured of devices.filter((each) => each.id !== WATCHDOG_ID && !broken.includes(each))) {
       const device = makeDevice(configured, { ...UNKNOWN_AGENT, actions: ['reboot'] });
@@ -110,7 +112,7 @@ function usableSteps(
         ?.targets.find((each) => each.target === target);
       const works = rehearsal ? result !== undefined && result.answer !== 'failed' : mayTarget(device, target);
       if (!works || confusesTarget(device, target, nodes)) continue;
-      if (mayHitAnother(device, target, isAssigned(banned, levels, device.id, target))) continue;
+      if (mayHitAnother(device, target, site)) continue;
       const known = steps.get(device.id);
       steps.set(device.id, {
         device,

@@ -52,6 +52,10 @@ export const CODES = {
     'A fence device that only tests a condition shares no level with one that fences.',
   ],
   'fence-target-missing': ['warning', 'A fence device cannot select its target, and the configuration gives it none.'],
+  'fence-target-ambiguous': [
+    'error',
+    'A fence device cannot select its target, and the configuration gives it several.',
+  ],
   'fence-devices-disabled': ['warning', 'Every fence device is disabled, so a lost node blocks recovery.'],
   'watchdog-unsafe': [
     'error',

@@ -1,4 +1,4 @@
-import { missingTargetFix, missingTargetText } from '../../../cib/cluster/fence-targets.js';
+import { type TargetProblem, targetFix, targetProblemText } from '../../../cib/cluster/fence-targets.js';
 import { booleanValue, isTrue } from '../../../cib/options/boolean.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { clusterOptions, configuredPrimitives, type ResourceView } from '../../../cib/view/view.js';
@@ -47,18 +47,24 @@ export function disabledFencing(cib: Element): CheckFinding[] {
   return [{ ...finding('fence-devices-disabled', text), resources, word: 'target-role' }];
 }
 
-/**
- * A device without a target is stored, because its level may follow. It counts as no device.
- */
+/** A device without a target is stored, because its level may follow. */
+function targetFinding(problem: TargetProblem): CheckFinding {
+  const { id, targets } = problem;
+  const text = targetProblemText(problem);
+  if (targets.length === 0)
+    return {
+      ...finding('fence-target-missing', text),
+      object: id,
+      hint: `add it to a fencing level, or run: ${targetFix(id)}`,
+    };
+  const hint = 'give each machine its own device, whose pcmk_host_list is only that node';
+  return { ...finding('fence-target-ambiguous', text), object: id, serious: true, hint };
+}
+
+/** The devices that count as none. */
 export async function missingTargets(cib: Element, agents: AgentCatalog | undefined): Promise<CheckFinding[]> {
   const devices = await untargetedDevices(cib, agents);
-  const found = devices.map(
-    ({ id }): CheckFinding => ({
-      ...finding('fence-target-missing', missingTargetText(id)),
-      object: id,
-      hint: `add it to a fencing level, or run: ${missingTargetFix(id)}`,
-    }),
-  );
+  const found = devices.map(targetFinding);
   const primitives = configuredPrimitives(cib);
   const options = clusterOptions(cib);
   const canFence =
@@ -69,6 +75,6 @@ export async function missingTargets(cib: Element, agents: AgentCatalog | undefi
   const text = 'fencing is enabled, but no fence device has a target';
   return [
     ...found,
-    { ...finding('fence-device-missing', text), serious: true, hint: `run: ${missingTargetFix(devices[0]?.id ?? '')}` },
+    { ...finding('fence-device-missing', text), serious: true, hint: `run: ${targetFix(devices[0]?.id ?? '')}` },
   ];
 }

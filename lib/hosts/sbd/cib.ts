@@ -1,5 +1,6 @@
 /** Updates the fence devices and cluster properties to match the nodes' SBD settings. */
 
+import { matchedTargets, readAliases } from '../../../cib/cluster/host-list.js';
 import { watchdogOption } from '../../../cib/options/self-fencing.js';
 import {
   fencingTimeoutFor,
@@ -15,7 +16,7 @@ import type { SbdSetup } from '../../clients/sbd/description.js';
 import { remove, updateThrough } from '../../editing/edits.js';
 import { type DraftObject, primitive, properties } from '../../editing/objects.js';
 import { ConfigurationEditor } from '../../editing/workspace.js';
-import { includesName, matchedTargets, readAliases } from '../../fencing/device.js';
+import { includesName } from '../../fencing/device.js';
 import { diskParameter, joinDisks, SBD_AGENTS } from '../../protection/sbd-devices.js';
 import { agentOf, fenceDevices, parametersOf } from '../steps/cib.js';
 import type { SbdChange } from './change.js';

@@ -1,12 +1,13 @@
 /** Steps that give nodes their SBD settings. */
 
+import { readTargets } from '../../../cib/cluster/host-list.js';
 import { WATCHDOG_AGENT } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { setupIn } from '../../clients/sbd/node.js';
 import { effectiveSetting, settingOf, withSbdSettings } from '../../clients/sbd/sysconfig.js';
-import { includesName, readTargets } from '../../fencing/device.js';
+import { includesName } from '../../fencing/device.js';
 import { SBD_AGENTS } from '../../protection/sbd-devices.js';
 import type { Step } from '../driver.js';
 import { ifReachable } from '../fanout.js';

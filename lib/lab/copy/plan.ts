@@ -1,4 +1,5 @@
 import { recordedId } from '../../../cib/cluster/find.js';
+import { readAliases } from '../../../cib/cluster/host-list.js';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -17,7 +18,6 @@ import { standInMetadata } from '../../agents/stand-ins/metadata.js';
 import type { Conditions, CopiedCluster, Fault } from '../../agents/stand-ins/model.js';
 import { quoteWords } from '../../command/quote.js';
 import { defaultVotes, hasQuorum, type QuorumVotes } from '../../corosync/votes.js';
-import { readAliases } from '../../fencing/device.js';
 import { usesSbd } from '../../protection/fencing-plan.js';
 import { savedVotes } from '../../protection/read-votes.js';
 import { schedule } from '../../scheduler/schedule.js';

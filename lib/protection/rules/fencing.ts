@@ -1,5 +1,5 @@
 /** Checks that every node can be fenced by the surviving nodes. */
-import { lacksTarget, missingTargetText } from '../../../cib/cluster/fence-targets.js';
+import { targetProblem, targetProblemText } from '../../../cib/cluster/fence-targets.js';
 import { configuredPrimitives } from '../../../cib/view/view.js';
 import { predictedRaceDelay } from '../../fencing/race.js';
 import { canFence, type FencingPlan, heuristicLevels, total, whyImpossible } from '../fencing-plan.js';
@@ -17,13 +17,14 @@ export function* checkFencing(protection: Protection, plans: readonly FencingPla
     const text = 'fencing is disabled: a hung or partitioned node can leave resources active twice';
     yield finding('fencing-disabled', text, { fix: setProperty(fencingProperty(cluster, 'enabled'), 'true') });
   }
-  for (const { id } of configuredPrimitives(cluster.cib).filter(
-    (each) => each.isFenceDevice && lacksTarget(cluster.cib, each),
-  ))
-    yield finding('fencing-target-missing', `${missingTargetText(id)}: set its pcmk_host_list`, {
-      resource: id,
-      inspect: crm('configure', 'show', id),
+  for (const device of configuredPrimitives(cluster.cib)) {
+    const problem = device.isFenceDevice && targetProblem(cluster.cib, device);
+    if (!problem) continue;
+    yield finding('fencing-target-missing', `${targetProblemText(problem)}: set its pcmk_host_list`, {
+      resource: device.id,
+      inspect: crm('configure', 'show', device.id),
     });
+  }
   for (const plan of plans) {
     yield* checkHeuristics(plan);
     if (canFence(plan) || [...fencers.keys()].every((node) => node === plan.target)) continue;

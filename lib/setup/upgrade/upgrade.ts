@@ -2,7 +2,9 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { agentCatalog } from '../../agents/catalog.js';
 import { ignoredAdviceWarnings } from '../../agents/raised-timeouts.js';
+import { untargetedLines } from '../../fencing/untargeted.js';
 import { reportStep, runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesInConfiguration } from '../../hosts/members.js';
@@ -112,6 +114,7 @@ async function plan(
   if (!record) {
     const cib = await tools.cib();
     checkMaintenanceSettable(cib);
+    if (!isBack) await checkFenceTargets(setup, cib);
     await checkSbdWatchers(setup, cib, batches.flat());
     const others = surveys.flatMap(({ node, running }) => (selected.includes(node) ? [] : running));
     await warnOfIgnoredAdvice(setup, cib, [target, ...others]);
@@ -141,6 +144,12 @@ async function plan(
     ...(batches.length > 0 ? restarts : finishSteps(maintenanceWith(record), [])),
     reportStep(() => setup.note(result)),
   ];
+}
+
+/** An earlier build may still use such a device, so the upgrade would leave a node without fencing. */
+async function checkFenceTargets({ context }: Setup, cib: Element): Promise<void> {
+  const lines = await untargetedLines(cib, agentCatalog(context.env));
+  if (lines.length > 0) throw new CibError('EINVAL', `Cannot upgrade: ${lines.join('\n')}`);
 }
 
 /** @param builds those that will run afterwards */

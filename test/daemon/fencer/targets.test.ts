@@ -11,6 +11,8 @@ const ban = (node: string, id = `no-${node}`): string =>
   `<rsc_location id="${id}" rsc="ipmilan" node="${node}" score="-INFINITY"/>`;
 const RULE = `<rsc_location id="l" rsc="ipmilan"><rule id="r" score="-INFINITY">
   <expression id="e" attribute="#uname" operation="eq" value="n2"/></rule></rsc_location>`;
+const FOR_ALL = '<fencing-level id="l" target-pattern=".*" index="1" devices="ipmilan"/>';
+const FOR_RACK = '<fencing-level id="l" target-attribute="rack" target-value="2" index="1" devices="ipmilan"/>';
 const bmc = (parameters = {}): Setup => ({ devices: { ipmilan: parameters } });
 
 /** The targets among n2 and n3 that n1 can fence. */
@@ -21,6 +23,21 @@ const CASES: Readonly<Record<string, readonly [Setup, string]>> = {
   'a host list that the check ignores': [bmc({ pcmk_host_list: 'n2', pcmk_host_check: 'status' }), 'n2'],
   'a host map': [bmc({ pcmk_host_map: 'n3:1' }), 'n3'],
   'a level': [{ ...bmc(), levels: ['ipmilan'] }, 'n3'],
+  'a list of several nodes': [bmc({ pcmk_host_list: 'n2 n3' }), ''],
+  'a map of several nodes': [bmc({ pcmk_host_map: 'n2:1;n3:2' }), ''],
+  'a list and a map that differ': [bmc({ pcmk_host_list: 'n2', pcmk_host_map: 'n3:1' }), ''],
+  "a list with a node's other name": [bmc({ pcmk_host_list: 'n2 n2.example.com' }), 'n2'],
+  'a level for all nodes': [{ ...bmc(), topology: FOR_ALL }, ''],
+  'a level for all nodes, and a host list': [{ ...bmc({ pcmk_host_list: 'n3' }), topology: FOR_ALL }, 'n3'],
+  'a level for an attribute of one node': [{ ...bmc(), topology: FOR_RACK }, 'n2'],
+  'a list of both nodes, and a ban': [
+    { ...bmc({ pcmk_host_list: 'n1 n2' }), nodes: TWO, constraints: ban('n2') },
+    'n2',
+  ],
+  'a list of three nodes, and a ban': [{ ...bmc({ pcmk_host_list: 'n1 n2 n3' }), constraints: ban('n2') }, ''],
+  "a list of several nodes, and one's name as the plug": [bmc({ pcmk_host_list: 'n2 n3', plug: 'n3' }), 'n3'],
+  'a serial line': [{ devices: { rcd_serial: {} } }, ''],
+  'a fixed instance': [{ devices: { openstack: { uuid: '1f', pcmk_host_list: 'n2 n3' } } }, ''],
   port_as_ip: [bmc({ port_as_ip: '1' }), 'n2 n3'],
   'the target as the address': [bmc({ pcmk_host_argument: 'ip' }), 'n2 n3'],
   'a ban, with two nodes': [{ ...bmc(), nodes: TWO, constraints: ban('n2') }, 'n2'],
@@ -62,4 +79,16 @@ for (const [name, [setup, targets]] of Object.entries(CASES))
 t.test("the fencer goes by an agent's metadata, and not by its name", async (t) => {
   t.equal(await targetsOf({ devices: { own: {} } }, 'fence_own'), '');
   t.equal(await targetsOf({ devices: { own: { pcmk_host_check: 'dynamic-list', lists: 'n3' } } }, 'fence_own'), 'n3');
+});
+
+t.test("the agent's answer must leave one node", async (t) => {
+  const listing = (lists: string): Setup => ({
+    devices: { own: { pcmk_host_list: 'n2 n3', pcmk_host_check: 'dynamic-list', lists } },
+  });
+  t.equal(await targetsOf(listing('n3'), 'fence_own'), 'n3');
+  t.equal(await targetsOf(listing('n2 n3'), 'fence_own'), '');
+});
+
+t.test('some agents declare port_as_ip, and select by plug', async (t) => {
+  t.equal(await targetsOf({ devices: { vmware: {} } }, 'fence_vmware'), 'n2 n3');
 });

@@ -1,4 +1,5 @@
 import t from 'tap';
+import { matchedTargets, readTargets } from '../../../cib/cluster/host-list.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import {
   agentParameters,
@@ -7,8 +8,6 @@ import {
   hostCheck,
   listsStatically,
   makeDevice,
-  matchedTargets,
-  readTargets,
   traitsOf,
   UNKNOWN_AGENT,
 } from '../../../lib/fencing/device.js';
