@@ -24,6 +24,11 @@ export function canFence(cluster: Cluster, node: Node): boolean {
   return true;
 }
 
+const isAnyManaged = ({ managed, children }: Resource): boolean => managed || children.some(isAnyManaged);
+
+/** Without one, as in maintenance mode, no node is fenced. */
+export const hasManagedResource = ({ resources }: Cluster): boolean => resources.some(isAnyManaged);
+
 export type RequiredFencing = Extract<RequiredAction, { kind: 'fence' }>;
 
 /** Marks a node for fencing and records the required action. */

@@ -1,10 +1,14 @@
 /** The nodes that `fencing-loop-limit` keeps out of the cluster. */
-import { countedFencings, FENCING_RECORD, readFencingRecord } from '../document/fencings.js';
+import { countedFencings, FENCING_RECORD, loopLimitCount, readFencingRecord } from '../document/fencings.js';
 import { noticeTime } from '../document/notices.js';
+import { clusterOptions } from '../view/cluster.js';
 import type { Cluster } from './model/cluster.js';
 import type { Node } from './model/node.js';
 
-export const hasLoopLimit = ({ options }: Cluster): boolean => Number(options.text.get('fencing-loop-limit')) > 0;
+export function hasLoopLimit({ cib, nodes, run }: Cluster): boolean {
+  const option = clusterOptions(cib).at('fencing-loop-limit', { now: run.now });
+  return loopLimitCount(option, nodes.filter(({ kind }) => kind === 'cluster').length) > 0;
+}
 
 /** Why a node is held, as a predicate for its name. Undefined if it is not held. */
 export function holdOf({ cib }: Cluster, node: Node): string | undefined {

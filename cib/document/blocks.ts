@@ -11,7 +11,7 @@ export interface PeerWait {
   readonly nodes: readonly string[];
 }
 
-const DELAY_KINDS = ['dc-deadtime', 'transition-delay', 'fencing', 'unfencing', 'load', 'action'] as const;
+const DELAY_KINDS = ['dc-deadtime', 'transition-delay', 'fencing', 'race', 'unfencing', 'load', 'action'] as const;
 
 /** A resource action that the DC has sent. */
 export interface ActionNotice {
@@ -26,6 +26,13 @@ export interface ActionNotice {
   readonly reports?: string | undefined;
 }
 
+/** The fencer of one of two nodes waits before it fences the other. */
+export interface RaceNotice {
+  readonly seconds: number;
+  /** Seconds since 1970-01-01 UTC; 0 until the devices have answered. */
+  readonly until: number;
+}
+
 /** A wait of the DC that the rest of the CIB does not show. */
 export interface DelayNotice {
   readonly kind: (typeof DELAY_KINDS)[number];
@@ -37,6 +44,8 @@ export interface DelayNotice {
   readonly nodes: readonly string[];
   /** Only for the kind `action`, which has one node. */
   readonly action?: ActionNotice | undefined;
+  /** Only for the kind `race`, whose one node is the target of the fencing. */
+  readonly race?: RaceNotice | undefined;
 }
 
 export interface Refusal {
@@ -67,9 +76,10 @@ const actionWords = ({ key, task, resource, timeoutMs, reports }: ActionNotice):
 
 export const delaysValue = (notices: readonly DelayNotice[]): string =>
   notices
-    .map(({ kind, since, failures, maxFailures, nodes, action }) =>
-      [kind, since, failures, maxFailures, ...nodes, ...(action ? actionWords(action) : [])].join(' '),
-    )
+    .map(({ kind, since, failures, maxFailures, nodes, action, race }) => {
+      const details = action ? actionWords(action) : race ? [race.seconds, race.until] : [];
+      return [kind, since, failures, maxFailures, ...nodes, ...details].join(' ');
+    })
     .join(',');
 
 export const refusalsValue = (notices: readonly RefusalNotice[]): string =>
@@ -98,6 +108,10 @@ export function readDelays(states: readonly Element[]): DelayNotice[] {
       const [name, ...words] = text.split(' ');
       const kind = DELAY_KINDS.find((each) => each === name);
       const [since = 0, failures = 0, maxFailures = 0] = words.map((word) => Number(word) || 0);
+      if (kind === 'race') {
+        const [seconds = 0, until = 0] = words.slice(4).map((word) => Number(word) || 0);
+        return [{ kind, since, failures, maxFailures, nodes: words.slice(3, 4), race: { seconds, until } }];
+      }
       if (kind !== 'action') return kind ? [{ kind, since, failures, maxFailures, nodes: words.slice(3) }] : [];
       const [node = '', key = '', task = '', resource = '', timeout, reports] = words.slice(3);
       const action: ActionNotice = { key, task, resource, timeoutMs: Number(timeout) || 0, reports };

@@ -36,6 +36,13 @@ export interface LoopLimit {
   readonly periodSeconds: number;
 }
 
+/**
+ * By default two nodes hold nobody, because the held one would be the only spare.
+ * @param option the value of `fencing-loop-limit`, if it is set
+ */
+export const loopLimitCount = (option: string | undefined, nodes: number): number =>
+  Math.max(0, int(option, nodes > 2 ? 2 : 0));
+
 export function readFencingRecord(element: Element): FencingRecord {
   const outcome = element.get('outcome');
   return {
@@ -71,8 +78,19 @@ export const deleteFencingRecord = (record: FencingRecord): Request => ({
 export const excuseFencing = (node: string, boot: string, now: number): Request =>
   updateFencingRecord({ node, boot, excusedUntil: now + EXCUSE_SECONDS });
 
+const FAILED_THERE = ' failed there';
+
+/** The scheduler's reason for fencing a node on which an action has failed. */
+export const failureReason = (resource: string): string => `${resource}${FAILED_THERE}`;
+
+/** Only such a failure repeats after a boot. A lost node has often done nothing wrong, as in a split. */
+export const isFailureOnNode = (reason: string | undefined): boolean => reason?.endsWith(FAILED_THERE) === true;
+
+/** Release 0.9.0 has also held nodes for their loss. */
 const isCounted = (record: FencingRecord): record is CompletedFencing =>
-  record.time !== undefined && record.time > (record.excusedUntil ?? 0);
+  record.time !== undefined &&
+  record.time > (record.excusedUntil ?? 0) &&
+  (isFailureOnNode(record.reason) || record.outcome === 'held');
 
 /** The counted fencings, oldest first. */
 export const countedFencings = (records: readonly FencingRecord[]): CompletedFencing[] =>
@@ -80,8 +98,8 @@ export const countedFencings = (records: readonly FencingRecord[]): CompletedFen
 
 /**
  * @param records of one node
- * @returns the record that holds the node, if its last fencing has reached the limit and it has not rejoined since.
- *   A node that has not been held within the period is free.
+ * @returns the record that holds the node, if its last fencing has reached the limit within the period, and it has
+ *   not rejoined since
  */
 export function dueHold(
   records: readonly FencingRecord[],
@@ -91,7 +109,7 @@ export function dueHold(
   const counted = countedFencings(records);
   const last = counted.at(-1);
   if (!last || last.outcome === 'rejoined' || limit.count === 0) return undefined;
-  if (last.outcome !== 'held' && now - last.time > limit.periodSeconds) return undefined;
+  if (now - last.time > limit.periodSeconds) return undefined;
   const count = counted.filter(({ time }) => last.time - time <= limit.periodSeconds).length;
   return count >= limit.count ? { ...last, outcome: 'held', count } : undefined;
 }

@@ -228,7 +228,9 @@ export const CLUSTER_OPTIONS: OptionList = {
       type: 'nonnegative_integer',
       default: '2',
       short: 'Number of fencings within fencing-loop-period after which a node stays out (0 for no limit)',
-      long: 'The node then joins only if an operator starts it, or if quorum needs it. Fencing that an operator or a drill causes does not count.',
+      long:
+        'Only fencing for a failed action on the node counts, and not for its loss. The node joins again after that ' +
+        'period, if an operator starts it, or if quorum needs it. With two nodes, there is no limit unless this is set.',
     },
     {
       name: 'fencing-loop-period',
@@ -244,7 +246,7 @@ export const CLUSTER_OPTIONS: OptionList = {
       long:
         'With two_node, the node with the higher id waits this long before it fences its lost peer. The other does ' +
         'not wait, or twice as long if only its peer runs services. Set it above the time that a device needs to cut ' +
-        'the power. It does not apply if it is 0, or if a fence device has a delay of its own.',
+        'the power. It does not apply if it is 0, or if the delays of the fence devices differ between the nodes.',
     },
     {
       name: 'concurrent-fencing',

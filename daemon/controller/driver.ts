@@ -32,7 +32,7 @@ import { Controller } from './core.js';
 import type { AttributeEffect, ControllerEffect, ControllerEvent, Ticket } from './effects.js';
 import { EventRelay, type RelayHost } from './events/relay.js';
 import { FencerLink } from './fencing/link.js';
-import { type LoopFactsHost, readLoopFacts } from './fencing/loop-facts.js';
+import { type LoopFactsHost, readLoopFacts, wakeHeld } from './fencing/loop-facts.js';
 import type { Mark } from './mark.js';
 import { changesNodeList, readConfiguredNodes } from './nodes/configured.js';
 import { type LoadHost, LoadMonitor } from './nodes/load-monitor.js';
@@ -66,8 +66,6 @@ export interface ControllerHost extends LoadHost, OptionHost, LoopFactsHost {
   readonly isRespawned?: boolean;
   /** No operator has started this node. */
   readonly startKind?: StartKind;
-  /** Asks these nodes to start, if `fencing-loop-limit` holds them. */
-  callHeld?(from: number, nodes: readonly number[]): void;
   /** Without it, clients get no events. */
   readonly eventLog?: Pick<RelayHost, 'file' | 'clock'>;
   exit(status: number): void;
@@ -303,6 +301,9 @@ export class ControllerDriver implements DaemonService {
         return;
       case 'call-held':
         host.callHeld?.(host.membership.self.id, effect.nodes);
+        return;
+      case 'wake-held':
+        this.background(wakeHeld(host, effect));
         return;
       case 'watch-status':
         this.background(this.watchStatus(effect.isOn));

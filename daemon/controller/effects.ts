@@ -1,3 +1,4 @@
+import type { LoopLimit } from '../../cib/document/fencings.js';
 import type { Request } from '../../cib/operations/request.js';
 import type { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -93,6 +94,8 @@ export type ControllerEffect =
   | { readonly kind: 'write'; readonly request: Request; readonly id?: number | undefined }
   /** `readsLoopFacts`: the answer has them, as they are after the writes. */
   | { readonly kind: 'flush'; readonly id: number; readonly readsLoopFacts?: boolean }
+  /** Read the records, and call those of these nodes whose hold has expired by that time. */
+  | { readonly kind: 'wake-held'; readonly nodes: readonly number[]; readonly limit: LoopLimit; readonly time: number }
   /** Ask these nodes to start, if `fencing-loop-limit` holds them. */
   | { readonly kind: 'call-held'; readonly nodes: readonly number[] }
   /** Whether the CIB reports the daemons' status changes, which only the DC needs. */

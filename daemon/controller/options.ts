@@ -1,4 +1,4 @@
-import type { LoopLimit } from '../../cib/document/fencings.js';
+import { type LoopLimit, loopLimitCount } from '../../cib/document/fencings.js';
 import { int } from '../../cib/number/int.js';
 import { parseScore } from '../../cib/number/score.js';
 import { isTrue } from '../../cib/options/boolean.js';
@@ -146,9 +146,10 @@ export class ControllerOptions {
     return count !== undefined && count > 0 ? count : 10;
   }
 
-  get loopLimit(): LoopLimit {
+  /** @param nodes the number of configured cluster nodes */
+  loopLimit(nodes: number): LoopLimit {
     return {
-      count: Math.max(0, int(this.get('fencing-loop-limit'), 2)),
+      count: loopLimitCount(this.get('fencing-loop-limit'), nodes),
       periodSeconds: this.duration('fencing-loop-period', 30 * 60_000) / 1000,
     };
   }

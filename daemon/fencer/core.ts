@@ -4,12 +4,14 @@ import {
   type FencingEvent,
   type FencingRequest,
   HUMAN,
+  mayBeSameBoot,
+  type PendingFencing,
   UNSEEN_BOOT,
 } from '../../lib/clients/fencer/fencer.js';
 import { isSameName } from '../../lib/clients/membership/registry.js';
 import type { Configuration } from '../../lib/fencing/configuration.js';
 import { includesName } from '../../lib/fencing/device.js';
-import { raceDelay } from '../../lib/fencing/race.js';
+import { mayRace, type RaceView, raceDelay } from '../../lib/fencing/race.js';
 import { Topology, targetText } from '../../lib/fencing/topology.js';
 import { invariant } from '../../lib/os/invariant.js';
 import type { ClusterEvent } from '../../lib/os/logging/events.js';
@@ -24,7 +26,9 @@ import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
 import { type FencingResult, OwnedOperation } from './operation.js';
 import { Peers } from './peers.js';
+import { Race } from './race.js';
 import { Readiness } from './readiness.js';
+import { StorageAccess } from './storage.js';
 import { endEvent, endText } from './texts.js';
 
 /** A local client that waits for the result of an operation. */
@@ -52,6 +56,11 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private readonly delegate: Delegate;
   private readonly delivery = new Delivery();
   private readonly owned = new Map<string, OwnedOperation>();
+  /** Of the owned operations. A race has an effect only if one of two nodes fences the other. */
+  private readonly races = new Map<string, Race>();
+  /** By node in lower case, whether it has stopped cleanly with active resources. */
+  private readonly leftRunning = new Map<string, boolean>();
+  private readonly storage: StorageAccess;
   private readonly clients = new Map<string, Client>();
   /** Clients that wait for the list of pending actions. */
   private readonly pendingTickets: number[] = [];
@@ -70,6 +79,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       random: settings.random,
     });
     this.local.site = () => this.topology.siteOf(this.configuration);
+    this.storage = new StorageAccess(settings, this.local);
     this.readiness = new Readiness(!settings.followsCib);
     this.delegate = new Delegate(this.local, this.readiness, {
       node: settings.node,
@@ -81,7 +91,8 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   get deadline(): number | undefined {
-    return earliest(this.local.deadline, this.delegate.searches.deadline, this.heartbeatDeadline);
+    const races = [...this.races.values()].map(({ deadline }) => deadline);
+    return earliest(this.local.deadline, this.delegate.searches.deadline, this.heartbeatDeadline, ...races);
   }
 
   /**
@@ -98,9 +109,16 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.now = now;
     this.handle(event, now);
     this.readiness.release();
+    for (const [id, race] of this.races) {
+      if (this.owned.has(id)) race.review(now);
+      else this.races.delete(id);
+    }
     this.announceSwitching(now);
     for (const operation of [...this.owned.values()]) operation.review(now);
-    const pending = this.history.pending.map(({ action }) => action);
+    const pending = this.history.pending.map(({ action }): PendingFencing => {
+      const race = this.races.get(action.id)?.wait;
+      return race ? { ...action, race } : action;
+    });
     this.peers.schedule(pending.length > 0, now);
     if (this.peers.haveSentHistory) for (const ticket of this.pendingTickets.splice(0)) this.reply(ticket, pending);
     for (const [id, { deadline }] of this.owned) {
@@ -160,6 +178,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
         break;
       case 'configured':
         this.configure(event.configuration);
+        break;
+      case 'left-running':
+        this.leftRunning.set(event.target.toLowerCase(), event.isSo);
         break;
       case 'quorum':
         this.changeQuorum(event.quorate);
@@ -335,7 +356,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     for (const [id, operation] of [...this.owned]) {
       operation.postpone(stall);
       // An agent that had to queue for its device still has its own timeout.
-      if (this.peers.isSwitching(id)) operation.awaitAgent(now, HEARTBEAT_INTERVAL_MS);
+      if (this.peers.isSwitching(id) || this.races.get(id)?.isHolding) operation.awaitAgent(now, HEARTBEAT_INTERVAL_MS);
       operation.tick(now);
     }
   }
@@ -412,6 +433,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private record(operation: Operation, owner: string, now: number): void {
     const { id, target, action, client } = operation;
     const equal = this.history.findEqual(operation, this.peers.fencers)?.operation;
+    for (const race of this.races.values()) race.successors.add(id);
     this.history.add({ operation, owner, mergedInto: equal?.id, action: pendingAction(operation) });
     this.notify({ kind: 'history' });
     if (equal) {
@@ -427,7 +449,10 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const { id, target, action } = operation;
     const own: OwnedOperation = new OwnedOperation(operation, {
       log: this.log,
-      order: (order) => this.send({ kind: 'perform', ...order }),
+      order: (order, level) => {
+        race.level = level;
+        this.send({ kind: 'perform', ...order });
+      },
       finish: (outcome) => this.conclude({ ...operation, boot: own.boot }, outcome),
       hasOppositePending: () =>
         this.history.pending.some(
@@ -438,21 +463,76 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       isTargetPresent: () => this.peers.isPresent(target),
       levels: () => this.topology.levelsOf(target, this.configuration.hasAttribute),
       device: (device) => this.local.describe(device, action, target),
-      watchdog: () => this.watchdogTimeoutOf(target),
-      raceDelay: () => this.raceDelayOf(operation),
+      watchdog: () => (this.hasLeftRunning(target) ? undefined : this.watchdogTimeoutOf(target)),
+      hasLeftRunning: () => this.hasLeftRunning(target),
+      yieldsToTarget: () => this.yieldsToTarget(operation, race),
     });
+    const race = this.raceOf(own);
+    this.races.set(id, race);
+    race.review(now);
     own.hasLostQuorum = this.clients.get(id)?.request?.hadQuorum === true && !this.isQuorate;
     this.owned.set(id, own);
     own.begin(now);
     this.readiness.whenCurrent(() => this.owned.has(id) && own.makePlan(this.now));
   }
 
-  /** A target that is still a member does not fence back. */
-  private raceDelayOf({ id, target, action }: Operation): number {
+  /** Undefined unless the target can keep quorum without this node. */
+  private raceViewOf({ id, target, action }: Operation): RaceView | undefined {
     const { race } = this.configuration;
     const { request, voters } = this.clients.get(id) ?? {};
-    if (!race || !voters || action === 'on' || this.peers.isPresent(target)) return 0;
-    return raceDelay(race, { ...voters, target, targetServesAlone: request?.servesAlone === true });
+    if (!race || !voters || action === 'on' || isSameName(target, this.settings.node)) return undefined;
+    const view = { ...voters, target, targetServesAlone: request?.servesAlone === true };
+    return mayRace(race, view) ? view : undefined;
+  }
+
+  private raceOf(own: OwnedOperation): Race {
+    const { operation } = own;
+    const { target } = operation;
+    const { node, now: time } = this.settings;
+    const seconds = (): number => {
+      const view = this.raceViewOf(operation);
+      return view && this.configuration.race ? raceDelay(this.configuration.race, view) : 0;
+    };
+    return new Race(operation, seconds, {
+      node,
+      local: this.local,
+      log: this.log,
+      now: () => this.now,
+      time,
+      isTargetPresent: () => this.peers.isPresent(target),
+      hasTargetRebooted: () =>
+        this.peers.isPresent(target) && own.boot !== UNSEEN_BOOT && !mayBeSameBoot(own.boot, this.peers.bootOf(target)),
+      ownStorage: () => this.storage.devices,
+      cutOff: () => this.reportOwnFencing(operation),
+      postpone: (duration) => own.postpone(duration),
+      waitChanged: () => this.notify({ kind: 'history' }),
+    });
+  }
+
+  /** A request against a member has no wait, and could coincide with an order from before the merge. */
+  private yieldsToTarget(operation: Operation, { wasSplit, successors }: Race): boolean {
+    const isRival = ({ operation: other, owner }: Entry): boolean =>
+      isSameName(owner, operation.target) &&
+      isSameName(other.target, this.settings.node) &&
+      other.action !== 'on' &&
+      !successors.has(other.id);
+    return !wasSplit && this.raceViewOf(operation) !== undefined && this.history.pending.some(isRival);
+  }
+
+  /** Only local clients are notified. The peer has its own result, which covers all of its devices. */
+  private reportOwnFencing({ id, target: peer }: Operation): void {
+    const { node, boot, now } = this.settings;
+    this.log('error', `This node is cut off from its storage, and does not fence ${peer}`);
+    const request = { id: `${id}-own`, target: node, action: 'off', boot, origin: peer, client: 'unknown' } as const;
+    const action: FencingAction = { ...request, state: 'success', status: 'done', completedAt: now() };
+    this.notify({ kind: 'fenced', action });
+  }
+
+  private hasLeftRunning(target: string): boolean {
+    const isAbsent = !this.peers.isPresent(target);
+    return (
+      isAbsent && this.watchdogTimeoutOf(target) !== undefined && this.leftRunning.get(target.toLowerCase()) === true
+    );
   }
 
   private watchdogTimeoutOf(target: string): number | undefined {
@@ -463,8 +543,11 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private perform(order: Order): void {
     const { state = 'pending', client = 'unknown', action } = this.history.get(order.id)?.action ?? {};
+    const operation = this.owned.get(order.id)?.operation;
+    const gate =
+      order.action !== 'on' && operation && this.raceViewOf(operation) ? this.races.get(order.id) : undefined;
     if (state === 'pending' || (order.action === 'on' && action === 'reboot'))
-      this.delegate.perform(order, { client, isUnfencing: action === 'on' });
+      this.delegate.perform(order, { client, isUnfencing: action === 'on', gate });
   }
 
   private conclude(operation: Operation, outcome: FencingResult): void {
@@ -492,8 +575,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const isOurs = origin === this.settings.node;
     const level = action.state === 'failed' && isOurs && !action.merged ? 'error' : 'notice';
     const own = this.local.lastFencing.get(target);
-    const took = own?.operation === id ? own.took : undefined;
-    this.log(level, endText(action), action.merged ? undefined : endEvent(action, took, output));
+    const times = own?.operation === id ? own : undefined;
+    this.log(level, endText(action), action.merged ? undefined : endEvent(action, times, output));
+    this.storage.note(action);
     this.notify({ kind: 'fenced', action });
     this.close(action);
     this.concludeUnowned();

@@ -1,7 +1,7 @@
 import type { DeviceResult } from '../../lib/clients/fencer/fencer.js';
 import { type CapableDevice, succeeded } from '../../lib/fencing/device.js';
 import type { Levels } from '../../lib/fencing/topology.js';
-import type { LocalDevices, LocalOutput } from './local.js';
+import type { Gate, LocalDevices, LocalOutput } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
 import { QUERY_GRACE_MS } from './precedence.js';
 import type { Readiness } from './readiness.js';
@@ -20,6 +20,7 @@ export interface DelegateHost extends Pick<LocalOutput, 'log'> {
 export interface OrderSource {
   readonly client: string;
   readonly isUnfencing: boolean;
+  readonly gate?: Gate | undefined;
 }
 
 /** The progress of an order. */

@@ -1,4 +1,4 @@
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { DeviceResult, FencingEvent } from '../../lib/clients/fencer/fencer.js';
 import { FENCER_REQUEST, type FencerRequest } from '../../lib/clients/fencer/live.js';
 import { PRESENCE_GROUP } from '../../lib/clients/launcher/presence.js';
@@ -28,6 +28,8 @@ export interface FencerHost extends Pick<FencerSettings, 'boot' | 'followsCib'> 
   run(run: AgentRun, signal: AbortSignal): Promise<DeviceResult>;
   /** Read an agent's metadata; undefined if that fails. */
   describe(agent: string): Promise<AgentTraits | undefined>;
+  /** Whether a node has stopped cleanly with active resources. Without a CIB, none has. */
+  hasLeftResourcesRunning?(target: string): Promise<boolean>;
   /** Reset this host at once. */
   panic(): void;
 }
@@ -46,6 +48,8 @@ export class FencerDriver implements DaemonService {
   private readonly runs = new Map<number, AbortController>();
   private nextTicket = 1;
   private voters: Voters | undefined;
+  private readings: Promise<unknown> = Promise.resolve();
+  private mayUseWatchdog = true;
   private readonly group = new MessageGroup(FENCER_PROTOCOL);
 
   private constructor(private readonly host: FencerHost) {
@@ -86,11 +90,23 @@ export class FencerDriver implements DaemonService {
   /** Defers fencing while a changed configuration is being read. */
   awaitConfiguration(reading: Promise<unknown>): void {
     this.running.post({ kind: 'reading-began' });
-    void reading.finally(() => this.running.post({ kind: 'reading-ended' }));
+    // The core counts them, so they must end in order.
+    this.readings = Promise.all([this.readings, reading]);
+    void this.readings.finally(() => this.running.post({ kind: 'reading-ended' }));
   }
 
   configure(configuration: Configuration): void {
+    this.mayUseWatchdog = configuration.watchdog !== undefined;
     this.running.post({ kind: 'configured', configuration });
+  }
+
+  /** The request's plan waits for the result, within its own timeout. */
+  private readTargetState(target: string): void {
+    const reading = this.mayUseWatchdog ? this.host.hasLeftResourcesRunning?.(target) : undefined;
+    // The fencer exits when it loses the CIB manager.
+    const result = reading?.catch(ignoreCibError);
+    const post = (isSo = true): void => this.running.post({ kind: 'left-running', target, isSo });
+    if (result) this.awaitConfiguration(result.then(post));
   }
 
   private namesOf(members: readonly GroupMember[]): string[] {
@@ -194,6 +210,7 @@ export class FencerDriver implements DaemonService {
       });
     switch (request.kind) {
       case 'fence':
+        this.readTargetState(request.request.target);
         return this.readVoters().then((voters) =>
           awaitReply((ticket) => ({ ...request, kind: 'fence', ticket, client, id: this.host.uuid(), voters })),
         );

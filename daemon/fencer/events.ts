@@ -57,6 +57,8 @@ export type FencerEvent =
   /** The CIB has changed, and is being read. If that succeeds, `configured` comes between the two. */
   | { readonly kind: 'reading-began' | 'reading-ended' }
   | { readonly kind: 'configured'; readonly configuration: Configuration }
+  /** Whether a node has stopped cleanly with active resources. It is read for each request. */
+  | { readonly kind: 'left-running'; readonly target: string; readonly isSo: boolean }
   /** The process group has changed. */
   | {
       readonly kind: 'group';

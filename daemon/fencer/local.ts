@@ -20,6 +20,7 @@ import {
   lacksHostArgument,
   lacksReboot,
   makeDevice,
+  reportsOff,
   succeeded,
   supports,
   UNKNOWN_AGENT,
@@ -30,7 +31,7 @@ import type { LogLevel } from '../../lib/os/logging/log.js';
 import { earliest } from '../../lib/os/machine.js';
 import { AgentCatalog, type Describe } from './metadata.js';
 import { byPrecedence, type Cancellation, type Contender, isQuery, queryToCancel } from './precedence.js';
-import { resultText } from './texts.js';
+import { type FencingTimes, resultText } from './texts.js';
 
 /** This node must self-fence at once. */
 export interface Panic {
@@ -41,6 +42,17 @@ export interface Panic {
 export interface CancelRun {
   readonly kind: 'cancel-run';
   readonly run: number;
+}
+
+/** @param refusal the result of the device, which is then not run */
+export type Pass = (now: number, refusal?: DeviceResult) => void;
+
+/** Holds up an `off` or `reboot`. */
+export interface Gate {
+  /** Called for each device. */
+  beforeDelay(device: string, pass: Pass): void;
+  /** Called for each attempt. */
+  beforeRun(device: Device, pass: Pass): void;
 }
 
 /** An action for a local device. */
@@ -56,6 +68,7 @@ export interface DeviceRequest extends Contender {
   readonly operation?: string;
   /** That operation is an `on`, and not a reboot that ends with one. */
   readonly isUnfencing?: boolean;
+  readonly gate?: Gate | undefined;
 }
 
 /** @param device the last one that was tried */
@@ -84,6 +97,10 @@ interface Command extends DeviceRequest {
   isObsolete?: boolean;
   /** The command holds one of the device's action slots, and runs once the peers have been notified. */
   isAnnounced?: boolean;
+  /** The call that it waits for. */
+  awaitedPass?: Pass | undefined;
+  /** Its gate has allowed the next attempt. */
+  mayRun?: boolean;
 }
 
 export interface LocalOutput {
@@ -100,8 +117,8 @@ const MIN_TIME_LEFT_FOR_RETRY = 0.3;
 /** The devices that are registered on this node, and their queued and running actions. */
 export class LocalDevices {
   readonly devices = new Map<string, Device>();
-  /** For each target, the last operation that a local device completed, and its duration in ms including delays. */
-  readonly lastFencing = new Map<string, { readonly operation: string; readonly took: number }>();
+  /** For each target, the last operation that a local device completed. */
+  readonly lastFencing = new Map<string, FencingTimes & { readonly operation: string }>();
   readonly agents = new AgentCatalog((effect) => this.output.effect(effect));
   /** The names of the cluster's nodes. */
   nodes: readonly string[] = [];
@@ -213,10 +230,38 @@ export class LocalDevices {
   private prepare(command: Command, id: string, now: number): void {
     const device = this.devices.get(id);
     invariant(device, 'a command is given to a registered device');
+    Object.assign(command, { device: id, isReady: false, mayRun: false });
+    const proceed = (later: number): void => this.beginDelay(command, device, later);
+    if (command.gate) command.gate.beforeDelay(id, this.passFor(command, proceed));
+    else proceed(now);
+  }
+
+  /** The command waits until this function is called, unless it is cancelled or loses its device. */
+  private passFor(command: Command, proceed: (now: number) => void): Pass {
+    const pass: Pass = (now, refusal) => {
+      if (command.awaitedPass !== pass || !this.commands.includes(command)) return;
+      command.awaitedPass = undefined;
+      if (refusal) this.fallBackOrFinish(command, this.devices.get(command.device), refusal, now);
+      else proceed(now);
+    };
+    command.awaitedPass = pass;
+    return pass;
+  }
+
+  private askGate(command: Command, gate: Gate, device: Device): void {
+    const proceed = (now: number): void => {
+      command.mayRun = true;
+      this.dispatch(now);
+    };
+    gate.beforeRun(device, this.passFor(command, proceed));
+  }
+
+  private beginDelay(command: Command, device: Device, now: number): void {
+    const { id } = device;
     const { action, target, delay: requested } = command;
     const timeout = configuredTimeout(device, action) ?? command.timeout;
     const delay = requested < 0 ? 0 : requested + this.deviceDelay(device, command);
-    Object.assign(command, { device: id, deviceTimeout: timeout, tries: 0, run: undefined });
+    Object.assign(command, { deviceTimeout: timeout, tries: 0, run: undefined });
     // The requested delay is for the first device only.
     command.delay = Math.min(0, requested);
     command.readyAt = now + delay * 1000;
@@ -243,11 +288,13 @@ export class LocalDevices {
   /** Run the actions whose delay has ended, up to each device's `pcmk_action_limit`. */
   dispatch(now: number): void {
     for (const command of byPrecedence(this.commands)) {
+      if (command.awaitedPass) continue;
       if (command.run !== undefined || command.readyAt > now || !this.commands.includes(command)) continue;
       command.isReady = true;
       const device = this.wantedDevice(command);
       if (!device) continue;
-      if (this.isBusy(device)) this.makeWayFor(command, now);
+      if (command.gate && !command.mayRun) this.askGate(command, command.gate, device);
+      else if (this.isBusy(device)) this.makeWayFor(command, now);
       else if (isSwitch(command) && device.agent !== WATCHDOG_AGENT) {
         command.isAnnounced = true;
         this.needsAnnouncement = true;
@@ -312,6 +359,7 @@ export class LocalDevices {
     const run = this.nextRun++;
     command.run = run;
     command.runSince = now;
+    command.mayRun = false;
     if (device.agent === WATCHDOG_AGENT) {
       const fences = action === 'off' || action === 'reboot';
       const reason = fences ? 'A watchdog can only fence its own node' : '';
@@ -371,7 +419,7 @@ export class LocalDevices {
       return;
     }
     const isSuccess = succeeded(result);
-    if (!isSuccess && device && !command.isObsolete && this.shouldRetry(command, device, result, now)) {
+    if (!isAnswer(command, result) && device && !command.isObsolete && this.shouldRetry(command, device, result, now)) {
       command.readyAt = now + RETRY_DELAY_MS;
       command.isReady = false;
       this.dispatch(now);
@@ -385,17 +433,22 @@ export class LocalDevices {
   private fallBackOrFinish(command: Command, device: Device | undefined, result: DeviceResult, now: number): void {
     const isSuccess = succeeded(result);
     command.isAnnounced = false;
+    command.awaitedPass = undefined;
     this.needsAnnouncement ||= isSwitch(command);
     const next = command.isObsolete ? undefined : this.nextDevice(command, device, isSuccess);
-    this.output.log(levelOf(command, isSuccess), resultText(command, result, next));
+    this.output.log(levelOf(command, isAnswer(command, result)), resultText(command, result, next));
     if (next !== undefined) {
       this.prepare(command, next, now);
       return;
     }
     this.commands = this.commands.filter((one) => one !== command);
-    const { target, operation, action, requestedAt } = command;
+    const { target, operation, action, requestedAt, runSince } = command;
     if (isSuccess && target !== undefined && operation !== undefined && ['off', 'reboot'].includes(action)) {
-      this.lastFencing.set(target, { operation, took: Math.round(now - requestedAt) });
+      this.lastFencing.set(target, {
+        operation,
+        took: Math.round(now - requestedAt),
+        agentTook: Math.round(now - runSince),
+      });
     }
     command.done(result, command.device);
     this.dispatch(now);
@@ -427,7 +480,7 @@ export class LocalDevices {
 
   /** When the next delay ends, or a query is to be cancelled. */
   get deadline(): number | undefined {
-    const waiting = this.commands.filter(({ run }) => run === undefined);
+    const waiting = this.commands.filter(({ run, awaitedPass }) => run === undefined && !awaitedPass);
     const times = waiting.map((one) => (one.isReady ? this.obstacleOf(one)?.at : one.readyAt));
     return earliest(this.agents.deadline, ...times);
   }
@@ -458,6 +511,9 @@ export class LocalDevices {
 /** Whether its operation must stay pending while its agent runs. */
 const isSwitch = ({ operation, action, isUnfencing }: DeviceRequest): boolean =>
   operation !== undefined && (isFencing(action) || isUnfencing === true);
+
+const isAnswer = ({ action }: DeviceRequest, result: DeviceResult): boolean =>
+  succeeded(result) || (action === 'status' && reportsOff(result));
 
 /** May this node run an action of a device? */
 export const isEligible = ({ traits }: Device, action: string, isSelf: boolean): boolean =>

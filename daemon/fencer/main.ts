@@ -38,6 +38,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     const engine = standAlone ? { METRONOME_ENGINE: 'alone' } : {};
     const membership = await connectWithRetry(() => openMembership({ ...env, ...engine }, clock), clock);
     const { run, describe } = hostFenceAgents(env, log, records, hostSecrets(env, NAME, clock));
+    const cib = standAlone ? undefined : connectToCib();
     const driver = await FencerDriver.start({
       membership,
       clock,
@@ -49,6 +50,11 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
       followsCib: !standAlone,
       boot: nodeBootId(env),
       panic: () => panic(log),
+      async hasLeftResourcesRunning(target) {
+        if (!cib) return false;
+        const { hasLeftResourcesRunning } = await import('./left-running.js');
+        return hasLeftResourcesRunning(await cib, target, clock.now());
+      },
     });
     const path = `${runDirectories(env)[0]}/fencer`;
     const close = await serve(guarded(driver, equivalentRequests, env, NAME), {
@@ -59,7 +65,7 @@ export const runFencer = (args: readonly string[]): Promise<number> =>
     });
     log('notice', 'Pacemaker fencer successfully started and accepting connections');
     membership.onClosed(() => lifetime.lose('cluster layer'));
-    if (!standAlone) void watchCib(driver, membership.self.name, log).then(() => lifetime.lose('the CIB manager'));
+    if (cib) void watchCib(driver, cib, membership.self.name, log).then(() => lifetime.lose('the CIB manager'));
     return () => {
       log('info', 'Shutting down fencer');
       close();
@@ -76,11 +82,11 @@ const RETRY_INTERVAL_MS = 2000;
 const pause = (milliseconds: number) => new Promise<void>((resolve) => clock.after(milliseconds, resolve));
 
 /** Apply the CIB's fencing configuration and its changes. Resolves when the CIB manager exits. */
-async function watchCib(driver: FencerDriver, node: string, log: Log): Promise<void> {
+async function watchCib(driver: FencerDriver, connecting: Promise<LiveClient>, node: string, log: Log): Promise<void> {
   // Loaded lazily: this module imports the scheduler, which would delay start-up.
   const { FENCING, readConfiguration } = await import('../../lib/fencing/configuration.js');
   const sbd = watchdogSeconds(process.env['SBD_WATCHDOG_TIMEOUT']);
-  const client = await connectToCib();
+  const client = await connecting;
   const closed = new Promise<void>((resolve) => client.onClosed(resolve));
   let isScheduled = false;
   let lastTimeout: number | undefined;

@@ -39,7 +39,8 @@ export interface FencingResult {
 /** The interface to the fencer that owns an operation. */
 export interface OperationHost {
   log(level: LogLevel, text: string): void;
-  order(order: Order): void;
+  /** @param level the devices of the level that this order begins; undefined without levels */
+  order(order: Order, level: readonly string[] | undefined): void;
   /** The operation gets no further events. */
   finish(outcome: FencingResult): void;
   /** Nodes whose fencers are responsive. */
@@ -55,9 +56,13 @@ export interface OperationHost {
   device(id: string): CapableDevice | undefined;
   /** Milliseconds within which the target self-fences; undefined if it has no watchdog. */
   watchdog(): number | undefined;
-  /** Seconds to wait because the target may be fencing this node. */
-  raceDelay(): number;
+  /** The target's watchdog does not count, because it has stopped cleanly with active resources. */
+  hasLeftRunning(): boolean;
+  /** Whether the target's own, earlier fencing of this node must end first. */
+  yieldsToTarget(): boolean;
 }
+
+const LEFT_RUNNING = 'Target has stopped cleanly with active resources, so its watchdog does not reset it';
 
 /** Timeouts get a margin of 20 % for the network and the peer. */
 const withMargin = (seconds: number): number => Math.trunc(seconds * 1.2);
@@ -94,7 +99,7 @@ export class OwnedOperation {
   private wasTargetPresent = false;
   /** The target was ordered to self-fence. */
   private isSelfFencing = false;
-  /** The operation waits for a pending unfencing of its target. */
+  /** The operation waits for another one. */
   private isHeld = false;
 
   constructor(
@@ -209,13 +214,18 @@ export class OwnedOperation {
 
   /**
    * Called after every event. Restarts the watchdog wait when the target leaves, because the target may have fed its
-   * watchdog until then. Also resumes an operation that waited for unfencing.
+   * watchdog until then. Also resumes an operation that waited for another.
    */
   review(now: number): void {
     const hasLeft = this.wasTargetPresent && !this.host.isTargetPresent();
     this.wasTargetPresent = this.host.isTargetPresent();
     if (hasLeft && this.selfFencedAt !== undefined) this.selfFencedAt = now + (this.host.watchdog() ?? 0);
-    if (this.isHeld && !this.host.hasOppositePending()) this.request(now);
+    if (this.isHeld && !this.mustWait()) this.request(now);
+  }
+
+  /** A pending unfencing could complete later, and undo this fencing. */
+  private mustWait(): boolean {
+    return this.host.hasOppositePending() || this.host.yieldsToTarget();
   }
 
   private hasAllDevices(): boolean {
@@ -234,10 +244,9 @@ export class OwnedOperation {
       this.fail('error', 'Quorum was lost');
       return;
     }
-    // Wait for any pending unfencing, which could otherwise complete later and undo this fencing.
-    this.isHeld = action !== 'on' && this.state === 'query' && this.host.hasOppositePending();
+    this.isHeld = action !== 'on' && this.state === 'query' && this.mustWait();
     if (this.isHeld) {
-      // The unfencing's own deadlines bound the wait.
+      // The other operation's deadlines bound the wait.
       this.queryDeadline ??= now + HEARTBEAT_INTERVAL_MS;
       return;
     }
@@ -248,7 +257,6 @@ export class OwnedOperation {
     let answer = preferred ?? (this.plan.hasLevels ? undefined : this.choosePeer());
     // No device has acted yet, so the result will also apply to a boot that the target announced after the request.
     if (this.state === 'query' && this.boot === UNSEEN_BOOT) this.boot = this.host.targetBoot() ?? UNSEEN_BOOT;
-    if (this.state === 'query') this.delayForRace();
     if (this.totalDeadline === undefined) {
       const total = withMargin(this.totalTimeout(answer));
       this.totalDeadline = now + total * 1000;
@@ -258,16 +266,6 @@ export class OwnedOperation {
     if (this.plan.device !== undefined) answer = this.choosePeer();
     if (answer) this.sendOrder(answer, this.plan.hasLevels ? this.plan.device : undefined, now);
     else this.handleNoPeer(now);
-  }
-
-  /** Decided as late as possible: a target that was a member at the time of the request may have been lost since. */
-  private delayForRace(): void {
-    const { target, delay: requested } = this.operation;
-    const seconds = requested < 0 || this.delay > requested ? 0 : this.host.raceDelay();
-    if (seconds === 0) return;
-    this.log('notice', `Delaying the fencing of ${target} by ${seconds}s, so that only one of the two nodes is fenced`);
-    this.delay += seconds;
-    if (this.totalDeadline !== undefined) this.totalDeadline += withMargin(seconds) * 1000;
   }
 
   /** Whether a device skips the `on` of a remapped reboot. */
@@ -352,7 +350,10 @@ export class OwnedOperation {
     // The total timeout covers only `off`, and slow devices must not leave the target off.
     if (this.plan.phase === 'on') this.totalDeadline = (this.totalDeadline ?? now) + peerTimeout * 1000;
     const timeout = device === undefined ? base : deviceTimeout(answer, device, current, false);
-    this.host.order({ id, to: answer.node, target, action, timeout, delay, ...(device && { device }) });
+    this.host.order(
+      { id, to: answer.node, target, action, timeout, delay, ...(device && { device }) },
+      this.plan.beginning,
+    );
   }
 
   private awaitSelfFencing(timeout: number, now: number): void {
@@ -390,7 +391,7 @@ export class OwnedOperation {
       const lastFailure = this.state === 'executing' && !this.plan.hasLevels && this.lastResult;
       this.log('info', `No peers (out of ${this.replied.size}) ${lastFailure ? 'are' : 'have devices'} ${what}`);
       if (lastFailure) this.fail(lastFailure.status === 'done' ? 'error' : lastFailure.status, lastFailure.reason);
-      else this.fail('noFenceDevice', undefined);
+      else this.fail('noFenceDevice', this.host.hasLeftRunning() ? LEFT_RUNNING : undefined);
     }
   }
 

@@ -35,6 +35,12 @@ export class TopologyWalk {
     return this.remaining[0];
   }
 
+  /** The level's devices if the next one is its first, and otherwise none; undefined without a topology. */
+  get beginning(): readonly string[] | undefined {
+    if (!this.hasLevels) return undefined;
+    return this.remaining === this.levelDevices ? this.levelDevices : [];
+  }
+
   require(device: string): void {
     if (!this.required.includes(device)) this.required = [...this.required, device];
   }

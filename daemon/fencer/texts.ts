@@ -44,10 +44,16 @@ export function endText({ action, target, client, origin, state, status = 'done'
   return `Operation '${action}' targeting ${target} by ${delegate} for ${requester}: ${exit} (${why}) | id=${id.slice(0, 8)}`;
 }
 
+/** Milliseconds: with all delays, and of the agent's last run. */
+export interface FencingTimes {
+  readonly took: number;
+  readonly agentTook: number;
+}
+
 /** The same, for the event log. */
 export function endEvent(
   { target, action, client, origin, state, delegate, device, reason, id }: FencingAction,
-  took: number | undefined,
+  times: FencingTimes | undefined,
   output: string | undefined,
 ): ClusterEvent {
   return {
@@ -62,6 +68,7 @@ export function endEvent(
     reason,
     output,
     id,
-    took,
+    took: times?.took,
+    agentTook: times?.agentTook,
   };
 }

@@ -97,7 +97,7 @@ export async function runHold([phase]: readonly string[]): Promise<number> {
     if (phase === AFTER_HOLD) await completeStart(root);
     else {
       writeAll(2, `${HELD_HERE}\n`);
-      await startCluster(root, `${await awaitQuorumCall(root)} has no quorum`);
+      await startCluster(root, `${await awaitQuorumCall(root)} has called this node`);
     }
     return 0;
   } catch (error) {

@@ -257,6 +257,9 @@ export const AGENT_EXIT_TIMEOUT_MS = 10_000;
 
 export const succeeded = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 0;
 
+/** The answer of `status` for a target that is switched off. */
+export const reportsOff = ({ status, exitStatus }: DeviceResult): boolean => status === 'done' && exitStatus === 2;
+
 export const clampDelays = ({ base, max }: { base: number; max: number }): { base: number; max: number } => {
   const limit = max === 0 ? base : max;
   return { base: Math.min(base, limit), max: limit };

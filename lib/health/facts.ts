@@ -108,6 +108,8 @@ const RECORDED_DURATION = object({
   intervalMs: number(),
   node: text(),
   ms: number(),
+  /** Of a fencing: the part that its agent took. */
+  agentMs: maybe(number()),
   /** When it ended, in milliseconds since 1970. */
   at: number(),
 });

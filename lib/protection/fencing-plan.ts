@@ -12,6 +12,7 @@ import {
   mayTarget,
   UNKNOWN_AGENT,
 } from '../fencing/device.js';
+import { isHeuristic, isolates, KDUMP_AGENT } from '../fencing/effects.js';
 import { Topology } from '../fencing/topology.js';
 import type { Protection } from './protection.js';
 import { SBD_AGENTS } from './sbd-devices.js';
@@ -44,18 +45,6 @@ export interface FencingPlan {
    */
   readonly lastLevelFails: boolean;
 }
-
-export const QUERY_ACTIONS: ReadonlySet<string> = new Set(['monitor', 'list', 'list-status', 'status', 'metadata']);
-
-/** These devices report success without touching the target. */
-export const isHeuristic = ({ agent, parameters }: FencingDevice): boolean =>
-  agent.startsWith('fence_heuristics_') ||
-  ['reboot', 'off'].some((action) => QUERY_ACTIONS.has(parameters[`pcmk_${action}_action`] ?? ''));
-
-/** Succeeds only for a node that writes a crash dump. */
-const KDUMP_AGENT = 'fence_kdump';
-
-export const isolates = (device: FencingDevice): boolean => !isHeuristic(device) && device.agent !== KDUMP_AGENT;
 
 export const usesSbd = ({ agent }: Pick<FencingDevice, 'agent'>): boolean => SBD_AGENTS.includes(agent);
 

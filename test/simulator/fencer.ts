@@ -30,12 +30,27 @@ export interface Faults {
   readonly hanging?: number;
 }
 
+/** Devices that behave like BMCs on a network. */
+export interface PowerHardware {
+  /** From the arrival of an order to the loss of power. The order stands if its sender dies meanwhile. */
+  switchingMs(): number;
+  /** For all nodes alike. */
+  isReachable(): boolean;
+  isOff(target: string): boolean;
+}
+
+/** As ipmitool does, an agent repeats an unanswered request at this interval, and gives up after this time. */
+const REPEAT_MS = 1000;
+const GIVE_UP_MS = 20_000;
+
 /** The fence device of all nodes: what was really switched, and when. */
 export class FakePower {
   readonly switched: { readonly target: string; readonly action: string; readonly at: number }[] = [];
   /** Milliseconds between switching and answering, where a scenario sets them. */
   answerDelay: number | undefined;
   maxSwitchingMs = 2000;
+  /** Replaces the random faults. */
+  hardware: PowerHardware | undefined;
   /** How long an unfencing takes, if it is a long one. */
   unfencingMs = (_target: string, _timeout: number): number | undefined => undefined;
   onSwitchedOn = (_target: string): void => {};
@@ -51,7 +66,31 @@ export class FakePower {
     private readonly cut: (target: string) => void,
   ) {}
 
-  run({ device, parameters, timeout }: AgentRun, host: Host): Promise<DeviceResult> {
+  private runOnHardware(hardware: PowerHardware, run: AgentRun, host: Host): Promise<DeviceResult> {
+    const { action = '', nodename: target = '' } = run.parameters;
+    const { timeline } = host;
+    const giveUpAt = timeline.now + Math.min(GIVE_UP_MS, run.timeout);
+    return new Promise((resolve) => {
+      const exit = (exitStatus: number): void => resolve({ status: 'done', exitStatus, reason: '', output: '' });
+      const send = (): void => {
+        if (!hardware.isReachable()) host.after(REPEAT_MS, timeline.now < giveUpAt ? send : () => exit(1));
+        else if (action !== 'off' && action !== 'reboot') exit(action === 'status' && hardware.isOff(target) ? 2 : 0);
+        else {
+          const switchingMs = hardware.switchingMs();
+          timeline.after(switchingMs, () => {
+            this.switched.push({ target, action, at: timeline.now });
+            this.cut(target);
+          });
+          host.after(switchingMs + 1, () => exit(0));
+        }
+      };
+      host.after(this.random.between(10, 500), send);
+    });
+  }
+
+  run(run: AgentRun, host: Host): Promise<DeviceResult> {
+    if (this.hardware) return this.runOnHardware(this.hardware, run, host);
+    const { device, parameters, timeout } = run;
     const { random } = this;
     const { failing, late, slow = 0, hanging = 0 } = this.faults;
     const { action = '', nodename: target = '' } = parameters;

@@ -1,3 +1,4 @@
+import { failureReason } from '../../document/fencings.js';
 import { INFINITY_SCORE } from '../../number/score.js';
 import { requireFencing } from '../fence.js';
 import { renameInHistory } from '../find.js';
@@ -83,7 +84,7 @@ function handleFailure(
       requireDemote(resource, node);
       break;
     case 'fence':
-      requireFencing(cluster, node, `${resource.id} failed there`);
+      requireFencing(cluster, node, failureReason(resource.id));
       break;
     case 'standby':
       node.standby = true;

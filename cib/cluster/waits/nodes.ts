@@ -1,13 +1,15 @@
 /** Waits for a node to be fenced, to be unfenced or to join. */
 
-import type { DelayNotice } from '../../document/blocks.js';
+import type { DelayNotice, RaceNotice } from '../../document/blocks.js';
 import { int } from '../../number/int.js';
 import { formatInterval } from '../../time/interval.js';
 import type { Element } from '../../xml/element.js';
+import { hasManagedResource } from '../fence.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
 import { isControllerOnline, isMember } from '../node-state.js';
 import { unblockRemedy } from './alone.js';
+import { delaysOf } from './operations.js';
 import { timing, type Wait } from './wait.js';
 
 const stateOf = ({ cib }: Cluster, { id }: Node): Element | undefined => cib.child('status')?.child('node_state', id);
@@ -27,12 +29,70 @@ export function* nodeWaits(cluster: Cluster, delays: readonly DelayNotice[], pro
     const unfencing = notice('unfencing');
     // The DC keeps its count of failures after the need for fencing has passed.
     const isFenced = fencing !== undefined && (fencing.failures === 0 || node.pending);
-    if (isFenced || (node.unclean && cluster.options.fencingEnabled))
-      yield fencingWait(cluster, node, fencing, program);
+    const race = notice('race')?.race;
+    const needsFencing = node.unclean && cluster.options.fencingEnabled;
+    if (race) yield raceWait(cluster, node, race, fencing);
+    else if (needsFencing && !isFenced && managesNothing(cluster)) yield maintenanceWait(cluster, node, program);
+    else if (isFenced || needsFencing) yield fencingWait(cluster, node, fencing, program);
     else if (unfencing && node.online && cluster.enableUnfencing) yield unfencingWait(cluster, node, unfencing);
     else if (node.pending && node.kind === 'cluster') yield joinWait(cluster, node, program);
   }
 }
+
+const heldUpText = ({ pending }: Node): string =>
+  `${pending ? 'It cannot join' : 'Its resources are not recovered'} until it is fenced.`;
+
+const confirmText = ({ name }: Node): string => `power ${name} off and only then run: stonith_admin --confirm ${name}`;
+
+/** It has no `since`, so that the displays show it at once. */
+function raceWait(
+  cluster: Cluster,
+  node: Node,
+  { seconds, until }: RaceNotice,
+  fencing: DelayNotice | undefined,
+): Wait {
+  const { name } = node;
+  const { deadline } = timing(cluster.run.now, until - seconds, seconds * 1000);
+  const length = formatInterval(seconds * 1000);
+  const state = deadline
+    ? `This node waits ${length}, until ${deadline}`
+    : `This node asks the fence device whether ${name} is off, and otherwise waits ${length} from its answer`;
+  const attempts = fencing?.failures ? ` ${attemptsText(cluster, fencing)}` : '';
+  return {
+    kind: 'fencing',
+    subject: `the race delay before the fencing of ${name}`,
+    node: name,
+    ...(deadline && { deadline }),
+    detail: `${heldUpText(node)} ${state}, so that a split does not switch both nodes off.${attempts}`,
+    remedy: deadline
+      ? `No action is needed. If ${name} still runs, it may fence this node first.`
+      : `If the device does not answer, repair it, or ${confirmText(node)}`,
+  };
+}
+
+function maintenanceWait(cluster: Cluster, node: Node, program: string): Wait {
+  const end = program === 'pcs' ? 'pcs property set maintenance-mode=false' : 'crm maintenance off';
+  const [cause, step] = cluster.options.maintenanceMode
+    ? ['in maintenance mode', `End it with \`${end}\``]
+    : ['while the cluster manages no resource', 'Manage a resource'];
+  return {
+    kind: 'fencing',
+    subject: `${node.name}, which needs fencing`,
+    node: node.name,
+    detail: `${heldUpText(node)} No node is fenced ${cause}.`,
+    remedy: `${step}, or ${confirmText(node)}`,
+  };
+}
+
+/** Whether the cluster puts off the fencing of this node on purpose. */
+export const defersFencing = (cluster: Cluster, node: Node): boolean =>
+  node.unclean &&
+  (managesNothing(cluster) ||
+    delaysOf(cluster).some(({ kind, nodes }) => kind === 'race' && nodes.includes(node.name)));
+
+/** Other obstacles come first. */
+const managesNothing = (cluster: Cluster): boolean =>
+  cluster.haveFencing && cluster.quorate && !hasManagedResource(cluster);
 
 /** The DC reports a request only after a few seconds, and Pacemaker's never does. */
 const UNREPORTED = 'The DC has not reported a fencing request.';
@@ -47,14 +107,13 @@ function fencingWait(cluster: Cluster, node: Node, notice: DelayNotice | undefin
     : lacksQuorum
       ? [`quorum to fence ${name}`, 'Fencing needs quorum.', 'Restore quorum']
       : [`${name}, which needs fencing`, notice ? attemptsText(cluster, notice) : UNREPORTED, history];
-  const confirm = `power ${name} off and only then run: stonith_admin --confirm ${name}`;
   return {
     kind: 'fencing',
     subject: notice ? `fencing of ${name}` : missing,
     node: name,
     ...timing(run.now, notice?.since),
-    detail: `${node.pending ? 'It cannot join' : 'Its resources are not recovered'} until it is fenced. ${state}`,
-    remedy: `${step}, or ${(lacksQuorum && node.kind === 'cluster' && unblockRemedy(cluster, program)) || confirm}`,
+    detail: `${heldUpText(node)} ${state}`,
+    remedy: `${step}, or ${(lacksQuorum && node.kind === 'cluster' && unblockRemedy(cluster, program)) || confirmText(node)}`,
   };
 }
 

@@ -5,7 +5,7 @@ import { operationOf, reportedBy } from './in-flight.js';
 /** A current wait of the DC. */
 export interface Delay
   extends Pick<DelayNotice, 'kind' | 'nodes'>,
-    Partial<Pick<DelayNotice, 'failures' | 'maxFailures' | 'action'>> {
+    Partial<Pick<DelayNotice, 'failures' | 'maxFailures' | 'action' | 'race'>> {
   /** On the controller's clock. By default, when it was first reported. */
   readonly startedAt?: number;
 }
@@ -29,7 +29,7 @@ export class DelayTimes {
 
   /**
    * Called after every event.
-   * @returns the delays that have lasted for the minimum, or whose action has failed since they began
+   * @returns the races, and the delays that have lasted for the minimum or whose action has failed since they began
    */
   update(
     delays: readonly Delay[],
@@ -39,7 +39,7 @@ export class DelayTimes {
     if (known.size + delays.length === 0) return [];
     this.known = new Map();
     this.deadline = undefined;
-    return delays.flatMap(({ kind, nodes, startedAt, failures = 0, maxFailures = 0, action }) => {
+    return delays.flatMap(({ kind, nodes, startedAt, failures = 0, maxFailures = 0, action, race }) => {
       const key = `${kind} ${startedAt ?? (kind === 'load' ? '' : nodes)}`;
       const start = startedAt ?? now;
       const times = known.get(key) ?? {
@@ -48,8 +48,8 @@ export class DelayTimes {
         failures,
       };
       this.known.set(key, times);
-      if (now >= times.dueAt || failures > times.failures)
-        return [{ kind, since: times.since, failures, maxFailures, nodes, action }];
+      if (race || now >= times.dueAt || failures > times.failures)
+        return [{ kind, since: times.since, failures, maxFailures, nodes, action, ...(race && { race }) }];
       this.deadline = Math.min(this.deadline ?? Infinity, times.dueAt);
       return [];
     });

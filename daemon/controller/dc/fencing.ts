@@ -90,12 +90,19 @@ export class FencingRequests {
     const failed = this.plannedTargets.flatMap((target) => this.failures.get(target) ?? []);
     const own = [...failed, ...this.attempts.values()].map(({ request }) => request);
     const actions = new Map([...own, ...ledger.allPending].map(({ target, action }) => [target, action]));
-    return [...actions].map(([target, action]) => ({
-      kind: action === 'on' ? 'unfencing' : 'fencing',
-      nodes: [target],
-      failures: this.failures.get(target)?.count ?? 0,
-      maxFailures: options.fencingAttempts,
-    }));
+    const races = ledger.allPending.flatMap(({ target, race }): Delay[] => {
+      if (!race) return [];
+      return [{ kind: 'race', nodes: [target], race: { ...race, until: Math.ceil((race.until ?? 0) / 1000) } }];
+    });
+    const requests = [...actions].map(
+      ([target, action]): Delay => ({
+        kind: action === 'on' ? 'unfencing' : 'fencing',
+        nodes: [target],
+        failures: this.failures.get(target)?.count ?? 0,
+        maxFailures: options.fencingAttempts,
+      }),
+    );
+    return [...requests, ...races];
   }
 
   targets(name: string, isUnfencing = false): boolean {

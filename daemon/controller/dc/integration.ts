@@ -3,6 +3,7 @@ import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import { setStandby } from '../../../lib/clients/cib/start-state.js';
 import { earliest } from '../../../lib/os/machine.js';
+import { limitOf } from '../fencing/loop-limit.js';
 import type { NodeRecord } from '../nodes/nodes.js';
 import type { DcHost } from './host.js';
 import type { Outbox } from './outbox.js';
@@ -218,7 +219,7 @@ export class Integration {
       ...presence(accounted, host.isQuorate(), hasLegacyAgents),
       ...rebooted.map(({ id }) => withoutAttributes(String(id))),
       ...unrecorded.flatMap((node) => fenced(node, host.time())),
-      ...(host.options.loopLimit.count > 0 ? uncounted.map(updateFencingRecord) : []),
+      ...(limitOf(host).count > 0 ? uncounted.map(updateFencingRecord) : []),
     ]);
     for (const node of nodes.filter(isUnaccounted)) outbox.write([absence(node, hasLegacyAgents)], 'optional');
     for (const { id } of unrecorded) this.recorded.add(id);

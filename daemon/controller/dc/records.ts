@@ -2,7 +2,7 @@
 
 import { FENCING_REQUESTED } from '../../../cib/cluster/fence.js';
 import { BOOT, FENCED_BOOT } from '../../../cib/document/boots.js';
-import { excuseFencing, updateFencingRecord } from '../../../cib/document/fencings.js';
+import { excuseFencing, isFailureOnNode, updateFencingRecord } from '../../../cib/document/fencings.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
@@ -110,7 +110,9 @@ export function fenced({ id, name, kind, boot }: FencedNode, time: number): Requ
  */
 export function fencingCause({ reason, parameters }: GraphAction, node: string, boot: string, time: number): Request[] {
   if (reason === undefined || parameters['CRM_meta_stonith_action'] === 'on') return [];
-  return [reason === FENCING_REQUESTED ? excuseFencing(node, boot, time) : updateFencingRecord({ node, boot, reason })];
+  if (reason === FENCING_REQUESTED) return [excuseFencing(node, boot, time)];
+  // The next DC may see only the loss that this fencing causes, and must not replace the reason.
+  return isFailureOnNode(reason) ? [updateFencingRecord({ node, boot, reason })] : [];
 }
 
 export const unfenced = (id: string): Request => ({

@@ -1,5 +1,10 @@
 import type { CompletedFencing } from '../../../cib/document/fencings.js';
-import { type FencingAction, mayBeSameBoot, UNSEEN_BOOT } from '../../../lib/clients/fencer/fencer.js';
+import {
+  type FencingAction,
+  mayBeSameBoot,
+  type PendingFencing,
+  UNSEEN_BOOT,
+} from '../../../lib/clients/fencer/fencer.js';
 import { isSameName, type NodeIdentity } from '../../../lib/clients/membership/registry.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import type { Candidate } from '../election/election.js';
@@ -28,7 +33,7 @@ export interface FencedNode extends NodeIdentity {
 export class FencingLedger {
   /** False while the fencer cannot list the pending actions. The last known list stays in effect. */
   isCurrent = true;
-  private pending: readonly FencingAction[] = [];
+  private pending: readonly PendingFencing[] = [];
   /** Ids of the actions whose results have been accounted for. */
   private readonly known = new Set<string>();
   /** By CIB id, the nodes that were fenced and have not joined since. */
@@ -40,12 +45,12 @@ export class FencingLedger {
 
   constructor(private readonly nodes: ClusterNodes) {}
 
-  setPending(actions: readonly FencingAction[] | undefined): void {
+  setPending(actions: readonly PendingFencing[] | undefined): void {
     this.isCurrent = actions !== undefined;
     if (actions) this.pending = actions.filter(({ id, action }) => action !== 'on' && !this.known.has(id));
   }
 
-  get allPending(): readonly FencingAction[] {
+  get allPending(): readonly PendingFencing[] {
     return this.pending;
   }
 

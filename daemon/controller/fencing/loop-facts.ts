@@ -9,11 +9,14 @@ import { findElements, queryCib } from '../../../lib/clients/cib/find.js';
 import type { Membership } from '../../../lib/clients/membership/membership.js';
 import type { QuorumVotes } from '../../../lib/corosync/votes.js';
 import type { Member } from '../../../lib/protection/read-votes.js';
-import type { LoopFacts } from './loop-limit.js';
+import type { ControllerEffect } from '../effects.js';
+import { expiredHolds, type LoopFacts } from './loop-limit.js';
 
 export interface LoopFactsHost {
   readonly cib: LiveClient;
-  readonly membership: Pick<Membership, 'view'>;
+  readonly membership: Pick<Membership, 'view' | 'self'>;
+  /** Asks these nodes to start, if `fencing-loop-limit` holds them. */
+  callHeld?(from: number, nodes: readonly number[]): void;
   /**
    * The running votes of these nodes.
    * @throws CibError
@@ -38,3 +41,10 @@ async function read({ cib, membership, readVotes }: LoopFactsHost): Promise<Loop
 /** What cannot be read holds no node. */
 export const readLoopFacts = async (host: LoopFactsHost): Promise<LoopFacts> =>
   (await read(host).catch(ignoreCibError)) ?? NO_FACTS;
+
+export async function wakeHeld(host: LoopFactsHost, effect: ControllerEffect & { kind: 'wake-held' }): Promise<void> {
+  const elements = await findElements(host.cib, FENCING_RECORDS).catch(ignoreCibError);
+  const facts: LoopFacts = { ...NO_FACTS, records: elements?.map(readFencingRecord) ?? [] };
+  const nodes = expiredHolds(facts, effect.nodes, effect.limit, effect.time);
+  if (nodes.length > 0) host.callHeld?.(host.membership.self.id, nodes);
+}

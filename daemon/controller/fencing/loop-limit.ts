@@ -3,6 +3,7 @@ import {
   deleteFencingRecord,
   dueHold,
   type FencingRecord,
+  type LoopLimit as Limit,
   updateFencingRecord,
 } from '../../../cib/document/fencings.js';
 import type { Request } from '../../../cib/operations/request.js';
@@ -14,6 +15,8 @@ import { removeHistory } from '../operations/cib-requests.js';
 
 /** A partition without quorum calls the held nodes after this time, and then at this interval. */
 const CALL_INTERVAL_MS = 2000;
+/** A DC with quorum looks for expired holds at this interval, while a node is absent. */
+const WAKE_INTERVAL_MS = 60_000;
 
 export interface LoopFacts {
   /** Of all nodes. */
@@ -27,11 +30,25 @@ export interface LoopFacts {
 const recordsOf = ({ records }: LoopFacts, id: number): FencingRecord[] =>
   records.filter(({ node }) => node === String(id));
 
+export const limitOf = ({ options, nodes }: Pick<DcHost, 'options' | 'nodes'>): Limit =>
+  options.loopLimit(nodes.registry.from('nodelist').length);
+
+/**
+ * The held nodes that would now join.
+ * @param now seconds since 1970-01-01 UTC
+ */
+export const expiredHolds = (facts: LoopFacts, absent: readonly number[], limit: Limit, now: number): number[] =>
+  absent.filter((id) => {
+    const records = recordsOf(facts, id);
+    return records.some(({ outcome }) => outcome === 'held') && dueHold(records, limit, now) === undefined;
+  });
+
 interface LoopLimitHost
   extends Pick<DcHost, 'self' | 'ledger' | 'nodes' | 'options' | 'emit' | 'log' | 'now' | 'time' | 'isQuorate'> {
   /** The node has neither started a resource nor found one running, and no action is in flight. */
   readonly isEmpty: boolean;
   readonly isLeaving: boolean;
+  readonly ownTerm: string | undefined;
 }
 
 /**
@@ -61,7 +78,7 @@ export class LoopLimit {
     const { host } = this;
     this.hasDecided = true;
     const records = recordsOf(facts, host.self.id);
-    const hold = this.startKind === 'released' ? undefined : dueHold(records, host.options.loopLimit, host.time());
+    const hold = this.startKind === 'released' ? undefined : dueHold(records, limitOf(host), host.time());
     const isSpare = hold !== undefined && this.isSpare(facts);
     const isHeld = isSpare && host.isEmpty && !host.isLeaving;
     if (isHeld) {
@@ -81,10 +98,10 @@ export class LoopLimit {
 
   /** Whether quorum and a node that can run resources remain, without this node and the others that may leave. */
   private isSpare(facts: LoopFacts): boolean {
-    const { self, ledger, nodes, options } = this.host;
+    const { self, ledger, nodes } = this.host;
     const mayLeave = ({ id, name }: NodeRecord): boolean =>
       id === self.id ||
-      dueHold(recordsOf(facts, id), options.loopLimit, this.host.time()) !== undefined ||
+      dueHold(recordsOf(facts, id), limitOf(this.host), this.host.time()) !== undefined ||
       ledger.pendingFor(name).length > 0;
     const { votes, resting } = facts;
     if (!votes) return false;
@@ -99,7 +116,7 @@ export class LoopLimit {
    */
   private rejoined(records: readonly FencingRecord[]): Request[] {
     const now = this.host.time();
-    const since = now - this.host.options.loopLimit.periodSeconds;
+    const since = now - limitOf(this.host).periodSeconds;
     const recent: readonly FencingRecord[] = countedFencings(records).filter(({ time }) => time >= since);
     return records.flatMap((record) => {
       if (recent.includes(record)) return updateFencingRecord({ ...record, outcome: 'rejoined' });
@@ -112,17 +129,21 @@ export class LoopLimit {
     if (requests.length > 0) this.host.emit({ kind: 'write', request: { operation: 'transaction', requests } });
   }
 
-  /** Called after every event. A hold can outlast its record and the option, so all absent nodes are called. */
+  /** Called after every event. A hold can outlast its record, so a partition without quorum calls all absent nodes. */
   callIfDue(): void {
     const { host } = this;
-    const absent = host.isQuorate() || host.isLeaving ? [] : host.nodes.all().filter(({ member }) => member === 0);
-    if (absent.length === 0) {
+    const isQuorate = host.isQuorate();
+    const mayCall = !host.isLeaving && (!isQuorate || host.ownTerm !== undefined);
+    const nodes = (mayCall ? host.nodes.all() : []).filter(({ member }) => member === 0).map(({ id }) => id);
+    if (nodes.length === 0) {
       this.deadline = undefined;
       return;
     }
-    this.deadline ??= host.now + CALL_INTERVAL_MS;
+    const next = host.now + (isQuorate ? WAKE_INTERVAL_MS : CALL_INTERVAL_MS);
+    this.deadline = Math.min(this.deadline ?? next, next);
     if (host.now < this.deadline) return;
-    this.deadline = host.now + CALL_INTERVAL_MS;
-    host.emit({ kind: 'call-held', nodes: absent.map(({ id }) => id) });
+    this.deadline = next;
+    if (isQuorate) host.emit({ kind: 'wake-held', nodes, limit: limitOf(host), time: host.time() });
+    else host.emit({ kind: 'call-held', nodes });
   }
 }

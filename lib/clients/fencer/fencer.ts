@@ -70,6 +70,16 @@ export const FENCING_ACTION = object({
 });
 export type FencingAction = ValueOf<typeof FENCING_ACTION>;
 
+/** One of two nodes waits before it fences the other. */
+export interface RaceWait {
+  readonly seconds: number;
+  /** Milliseconds since 1970-01-01 UTC; absent until the devices have answered. */
+  readonly until?: number;
+}
+
+/** Only the fencer that waits knows of its `race`. */
+export type PendingFencing = FencingAction & { readonly race?: RaceWait | undefined };
+
 /**
  * The placeholder boot id of a target that the fencer has never seen. It matches no real boot id, because a boot that
  * is seen later may have begun after the fencing.
@@ -145,7 +155,7 @@ export interface Fencer {
   /** The fencing history of one target or all targets, newest first. */
   history(target?: string): Promise<readonly FencingAction[]>;
   /** The actions in progress. A fencer that has just started answers once it has its peers' histories. */
-  pending(): Promise<readonly FencingAction[]>;
+  pending(): Promise<readonly PendingFencing[]>;
   /** Clears the finished actions of one target or all targets, on all nodes. */
   forgetHistory(target?: string): Promise<void>;
 

@@ -4,13 +4,15 @@ import { hasMetronomeDc } from '../../../cib/document/release.js';
 import { exemptedNodes, WATCHER_REMEDY } from '../../../cib/options/self-fencing.js';
 import { resourcesIn } from '../../../cib/view/view.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
-import { canFence, type FencingPlan, fencingPlan, isolates, usesSbd } from '../../protection/fencing-plan.js';
+import { isolates } from '../../fencing/effects.js';
+import { predictedRaceDelay, raceSettings } from '../../fencing/race.js';
+import { canFence, type FencingPlan, fencingPlan, usesSbd } from '../../protection/fencing-plan.js';
 import { crm, onNode } from '../../protection/fixes.js';
 import { judge } from '../../protection/judge.js';
 import { fencingTargets, membersOf } from '../../protection/protection.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { unsafeParameter } from '../collect/rehearsal.js';
-import type { SbdFacts } from '../facts.js';
+import { FENCE_ACTION, type SbdFacts } from '../facts.js';
 import type { Survey } from '../survey.js';
 
 export function* checkFencing(survey: Survey): Iterable<HealthFinding> {
@@ -24,6 +26,7 @@ export function* checkFencing(survey: Survey): Iterable<HealthFinding> {
       continue;
     }
     const plan = fencingPlan(survey, name);
+    yield* checkRaceMargin(survey, plan);
     const found = [...checkSbd(survey, plan)];
     yield* found;
     const hasError = problems.some(({ node, state }) => node === name && state === 'error');
@@ -34,9 +37,28 @@ export function* checkFencing(survey: Survey): Iterable<HealthFinding> {
 function* checkLoopLimit({ cluster }: Survey): Iterable<HealthFinding> {
   const { options, cib, haveFencing } = cluster;
   if (!options.fencingEnabled || !haveFencing || !hasMetronomeDc(cib) || hasLoopLimit(cluster)) return;
+  // The only spare is not to be held.
+  if (membersOf(cluster).length <= 2) return;
   yield finding('fencing-loop-unlimited', 'a node that boots into the same failure can be fenced without end', {
     fix: crm('configure', 'property', 'fencing-loop-limit=2'),
   });
+}
+
+/** The loser of a race must be off before its own wait ends. SBD's agent waits far longer than its target lives. */
+function* checkRaceMargin({ cluster, votes, durations }: Survey, plan: FencingPlan): Iterable<HealthFinding> {
+  const { target, effective = [] } = plan;
+  const last = effective.at(-1);
+  const members = membersOf(cluster);
+  const hasWaits = members.some((node) => predictedRaceDelay(cluster, votes, node) > 0);
+  const agentMs = durations.of(target).find(({ action }) => action === FENCE_ACTION)?.agentMs;
+  if (!last || usesSbd(last.device) || !hasWaits || agentMs === undefined) return;
+  const seconds = Math.ceil(agentMs / 1000 - last.agentDelay);
+  const { step, hasPriorities } = raceSettings(cluster);
+  if (seconds < step || !members.some(({ name }) => name === target)) return;
+  const text = `its last fencing took ${seconds}s, and the race delay is ${step}s: a split could switch both nodes off`;
+  const priority = hasPriorities ? [`priority-fencing-delay=${6 * seconds}s`] : [];
+  const fix = crm('configure', 'property', `fencing-race-delay=${2 * seconds}s`, ...priority);
+  yield finding('fencing-race', text, { node: target, fix });
 }
 
 function* checkDevices({ cluster, fencers, facts }: Survey): Iterable<HealthFinding> {

@@ -2,7 +2,7 @@
 
 import { unfencedProblem } from '../../../cib/cluster/fence.js';
 import { holdOf } from '../../../cib/cluster/held-nodes.js';
-import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
+import { defersFencing, runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import { crm, onNode, setCorosync } from '../../protection/fixes.js';
 import { membersOf } from '../../protection/protection.js';
@@ -31,7 +31,8 @@ export function* checkQuorum({ cluster, facts, membership, configuredVotes }: Su
   for (const host of hostsOf(cluster).filter(({ online }) => !online)) {
     const { name: node, kind, remote } = host;
     const fencing =
-      unfencedProblem(host) && waitsOf(cluster).find((wait) => wait.kind === 'fencing' && wait.node === node);
+      (unfencedProblem(host) || defersFencing(cluster, host)) &&
+      waitsOf(cluster).find((wait) => wait.kind === 'fencing' && wait.node === node);
     if (fencing) {
       yield finding('node-unclean', `is UNCLEAN, and must be fenced. ${fencing.detail} ${fencing.remedy}`, { node });
       continue;

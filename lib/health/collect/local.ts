@@ -252,7 +252,8 @@ export function durationsIn(log: string): RecordedDuration[] {
       const isOwn = began !== undefined && event.origin === event.node && event.delegate !== 'a human';
       const ms = event.took ?? (isOwn ? at - began : undefined);
       if (ms === undefined || !event.succeeded) continue;
-      keep({ subject: event.target, action: FENCE_ACTION, intervalMs: 0, node: event.node, ms, at });
+      const agent = event.agentTook !== undefined && { agentMs: event.agentTook };
+      keep({ subject: event.target, action: FENCE_ACTION, intervalMs: 0, node: event.node, ms, ...agent, at });
     }
   }
   return [...recent.values()].flat();

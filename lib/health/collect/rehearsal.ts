@@ -2,12 +2,19 @@
 import { WATCHDOG_ID } from '../../../cib/options/watchdog.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { DeviceResult, Fencer, FencingDevice } from '../../clients/fencer/fencer.js';
-import { type AgentTraits, type Device, hostCheck, makeDevice, succeeded, supports } from '../../fencing/device.js';
-import { isolates, QUERY_ACTIONS } from '../../protection/fencing-plan.js';
+import {
+  type AgentTraits,
+  type Device,
+  hostCheck,
+  makeDevice,
+  reportsOff,
+  succeeded,
+  supports,
+} from '../../fencing/device.js';
+import { isolates, QUERY_ACTIONS } from '../../fencing/effects.js';
 import type { DeviceRehearsal, TargetRehearsal } from '../../protection/protection.js';
 
 const QUERY_TIMEOUT_MS = 20_000;
-const STATUS_OFF = 2;
 /** Parameters that override the action of a query. Old agents accept `option` as an alias of `action`. */
 const OVERRIDES = ['pcmk_monitor_action', 'pcmk_list_action', 'pcmk_status_action', 'option'];
 
@@ -86,8 +93,7 @@ async function statusOf({ fencer, now }: Rehearsal, probed: Probe, target: strin
   const began = now();
   const result = await fencer.run(device.id, 'status', QUERY_TIMEOUT_MS, target);
   if (succeeded(result)) return { target, answer: 'on', reason: '', ms: now() - began };
-  const isOff = result.status === 'done' && result.exitStatus === STATUS_OFF;
-  return { target, answer: isOff ? 'off' : 'failed', reason: reasonOf(result), ms: 0 };
+  return { target, answer: reportsOff(result) ? 'off' : 'failed', reason: reasonOf(result), ms: 0 };
 }
 
 const reasonOf = ({ reason, exitStatus }: DeviceResult): string => reason || `exit status ${exitStatus}`;

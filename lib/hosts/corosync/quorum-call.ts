@@ -1,5 +1,5 @@
 /**
- * The datagram by which a partition without quorum asks a held node to start. It goes to Corosync's port, which is open
+ * The datagram by which a partition asks a held node to start. It goes to Corosync's port, which is open
  * in the firewalls and free on that node.
  */
 import { lookup } from 'node:dns/promises';

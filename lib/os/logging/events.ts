@@ -88,6 +88,8 @@ export type ClusterEvent =
       readonly id: string;
       /** Only in the delegate's log: the milliseconds that its device took, delays included. */
       readonly took?: number | undefined;
+      /** The same for the last run of its agent. */
+      readonly agentTook?: number | undefined;
     }
   /** The interlock has refused a start or promotion. */
   | (Refusal & { readonly kind: 'refusal' })

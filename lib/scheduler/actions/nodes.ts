@@ -1,10 +1,9 @@
-import { canFence } from '../../../cib/cluster/fence.js';
+import { canFence, hasManagedResource } from '../../../cib/cluster/fence.js';
 import { configWarning, note } from '../../../cib/cluster/log.js';
 import { type Action, OrderingFlag } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isRemote, type Node } from '../../../cib/cluster/model/node.js';
 import { isGuest } from '../../../cib/cluster/model/relations.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { addOrdering, orderActions } from '../orderings/order.js';
 import { clusterAction } from './cluster-action.js';
 import { fenceAction } from './fence.js';
@@ -21,7 +20,7 @@ interface NodeShutdowns {
 
 /** Schedules fencing and shutdowns. The DC goes last, to avoid extra elections. */
 export function scheduleNodeActions(cluster: Cluster): void {
-  const hasManaged = cluster.resources.some(anyManaged);
+  const hasManaged = hasManagedResource(cluster);
   if (!hasManaged) note(cluster, 'notice', SOURCE, 'No fencing will be done until there are resources to manage');
   const scheduled: NodeShutdowns = { fencing: [], shutdowns: [], dc: undefined };
   let hasUnfenced = false;
@@ -36,8 +35,6 @@ export function scheduleNodeActions(cluster: Cluster): void {
   if (hasUnfenced) warnOfUnfencedNodes(cluster);
   orderNodeShutdowns(cluster, scheduled);
 }
-
-const anyManaged = ({ managed, children }: Resource): boolean => managed || children.some(anyManaged);
 
 /** Returns whether the node will be fenced. */
 function fenceOrShutDown(node: Node, cluster: Cluster, hasManaged: boolean, scheduled: NodeShutdowns): boolean {

@@ -23,7 +23,7 @@ const MEMBERS = [1, 2, 3].map((id) => ({ id, name: `n${id}` }));
 export interface Setup {
   /**
    * Parameters by device. `takes_ACTION` (seconds), `fails` (an action), `unkillable` (an action and the node that runs
-   * it), `says` (an error) and `lists` steer the fake agent.
+   * it), `says` (an error), `is_off` (targets) and `lists` steer the fake agent.
    */
   readonly devices?: Readonly<Record<string, Pairs>>;
   /** The devices of each level of n3. */
@@ -167,7 +167,7 @@ export class Fencers {
     const duration = 1000 * Number(parameters[`takes_${action}`] ?? 0);
     const result = {
       status: duration > timeout ? 'timeout' : 'done',
-      exitStatus: fails === action ? 1 : 0,
+      exitStatus: fails === action ? 1 : action === 'status' && parameters['is_off']?.includes(plug) ? 2 : 0,
       reason: parameters['says'] ?? '',
       output: lists,
       diagnostics: parameters['says'],

@@ -1,7 +1,7 @@
 /** Each side of a split of two nodes runs on its own here. The oracle is the time at which its agent starts. */
 import t from 'tap';
 import type { FencingRequest } from '../../../lib/clients/fencer/fencer.js';
-import { Fencers, type Setup } from './fencers.js';
+import { Fencers, type Setup, TRAITS } from './fencers.js';
 
 interface Side {
   readonly node: 1 | 2;
@@ -27,6 +27,7 @@ async function waitOf(setup: Setup, { node, request, peer = 'lost', hasTwoNode =
   return Number.parseInt(fencers.events.find((event) => /reboot/.test(event)) ?? '', 10) - SPLIT_AT;
 }
 
+const own = (node: string, delay: string) => ({ pcmk_host_list: node, pcmk_delay_base: delay });
 const SERVES = { servesAlone: true };
 
 const CASES: readonly (readonly [string, Setup, Side, number])[] = [
@@ -41,6 +42,11 @@ const CASES: readonly (readonly [string, Setup, Side, number])[] = [
   ['three nodes', {}, { node: 2, hasTwoNode: false }, 0],
   ['a request without delays', {}, { node: 2, request: { delay: -1 } }, 0],
   ['a delay of the operator', { devices: { a: { pcmk_delay_base: 'n2:7' } } }, { node: 2 }, 0],
+  ['an equal delay', { devices: { a: { pcmk_delay_base: '2' } } }, { node: 2 }, 17],
+  ['an equal delay for each node', { devices: { a: { pcmk_delay_base: 'n1:2;n2:2s' } } }, { node: 2 }, 17],
+  ['two devices with equal delays', { devices: { a: own('n1', '2'), b: own('n2', '2'), c: {} } }, { node: 2 }, 17],
+  ['two devices with different delays', { devices: { a: own('n1', '2'), b: own('n2', '9') } }, { node: 2 }, 2],
+  ['a delay on one of two devices without a list', { devices: { a: { pcmk_delay_base: '2' }, b: {} } }, { node: 2 }, 2],
   ['a delay of 0', { devices: { a: { pcmk_delay_base: 'n1:0s', pcmk_delay_max: '0' } } }, { node: 2 }, 15],
   ['a delay for other nodes', { devices: { a: {}, b: { pcmk_host_list: 'n3', delay: '5' } } }, { node: 2 }, 15],
 ];
@@ -61,3 +67,136 @@ for (const priority of [0, 6, 15, 30, 60])
     const common = (a: number[], b: number[]): number[] => a.filter((each) => b.includes(each));
     t.same(common(await waits(1, 'lost', 'unseen'), await waits(2, 'lost', 'unseen')), []);
   });
+
+interface Story {
+  readonly devices: NonNullable<Setup['devices']>;
+  /** The devices of each level of n1. */
+  readonly levels?: readonly string[];
+  /** What else happens; n1 is lost after 9 s, and n2 requests its fencing after 10 s. */
+  readonly act?: (fencers: Fencers) => void;
+  readonly events: string;
+}
+
+const BOTH = { pcmk_host_list: 'n1 n2' };
+const OFF = { ...BOTH, is_off: 'n1' };
+const DISK = { ...BOTH, provides: 'unfencing' };
+const unfenceN2 = (fencers: Fencers): void => fencers.at(1, () => fencers.fence({ target: 'n2', action: 'on' }, 2));
+const disk = (more = {}): Setup['devices'] & object => ({ scsi: { ...DISK, ...more } });
+
+const STORIES: Readonly<Record<string, Story>> = {
+  'the wait counts from the answer': {
+    devices: { a: { ...BOTH, takes_status: '18' } },
+    events: '10 a status n1, 43 a reboot n1, 43 success',
+  },
+  'a peer that is off is fenced at once': { devices: { a: OFF }, events: '10 a status n1, 10 a reboot n1, 10 success' },
+  'a failed query fails the fencing': {
+    devices: { a: { ...BOTH, fails: 'status' } },
+    events: '10 a status n1, 11 a status n1, 11 failed',
+  },
+  'the next device has its own query and wait': {
+    devices: { a: { ...BOTH, takes_status: '99' }, b: { ...BOTH, takes_status: '19', takes_reboot: '19' } },
+    events: '10 a status n1, 30 b status n1, 64 b reboot n1, 83 success',
+  },
+  'so has the next level, and no timeout counts the waits': {
+    devices: {
+      a: { ...BOTH, takes_status: '19', takes_reboot: '99' },
+      b: { ...BOTH, takes_status: '19', takes_reboot: '19' },
+    },
+    levels: ['a', 'b'],
+    events: '10 a status n1, 44 a reboot n1, 64 b status n1, 98 b reboot n1, 117 success',
+  },
+  'one supply that is on keeps the wait, which a level has only once': {
+    devices: { a: OFF, b: BOTH },
+    levels: ['a,b'],
+    events: '10 a status n1, 10 b status n1, 25 a off n1, 25 b off n1, 25 a on n1, 25 b on n1, 25 success',
+  },
+  "SBD's off does not end the wait": {
+    devices: { sbd: OFF },
+    events: '10 sbd status n1, 25 sbd reboot n1, 25 success',
+  },
+  "a disk's off does not end the wait": {
+    devices: disk({ is_off: 'n1' }),
+    events: '10 scsi status n1, 25 scsi reboot n1, 25 success',
+  },
+  'a mapped status is not asked': {
+    devices: { a: { ...OFF, pcmk_status_action: 'monitor' } },
+    events: '25 a reboot n1, 25 success',
+  },
+  'kdump alone does not wait': { devices: { kdump: BOTH }, events: '10 kdump reboot n1, 10 success' },
+  'a heuristic is not asked': {
+    devices: { heuristics_ping: BOTH, a: OFF },
+    levels: ['heuristics_ping,a'],
+    events: '10 a status n1, 10 heuristics_ping off n1, 10 a off n1, 10 heuristics_ping on n1, 10 a on n1, 10 success',
+  },
+  'a new boot ends the wait': {
+    devices: { a: BOTH },
+    act: (fencers) => fencers.at(14, () => fencers.start(1, 'later')),
+    events: '10 a status n1, 14 a reboot n1, 14 success',
+  },
+  'the return of the same boot does not': {
+    devices: { a: BOTH },
+    act: (fencers) => fencers.at(14, () => fencers.start(1)),
+    events: '10 a status n1, 25 a reboot n1, 25 success',
+  },
+  'a node that has lost its disk does not fence back': {
+    devices: disk({ is_off: 'n2' }),
+    act: unfenceN2,
+    events: '1 success, 10 scsi status n1, 25 scsi status n2, 25 n2 is fenced, 25 failed',
+  },
+  'one that still has it does': {
+    devices: disk(),
+    act: unfenceN2,
+    events: '1 success, 10 scsi status n1, 25 scsi status n2, 25 scsi reboot n1, 25 success',
+  },
+  'so does one that never had it': {
+    devices: disk({ is_off: 'n2' }),
+    events: '10 scsi status n1, 25 scsi reboot n1, 25 success',
+  },
+  'and one whose device has got another disk since': {
+    devices: disk(),
+    act(fencers) {
+      unfenceN2(fencers);
+      fencers.at(5, () => fencers.configure({ devices: disk({ is_off: 'n2' }) }));
+    },
+    events: '1 success, 10 scsi status n1, 25 scsi reboot n1, 25 success',
+  },
+};
+
+async function pairWith(setup: Setup): Promise<Fencers> {
+  const fencers = new Fencers();
+  fencers.hasTwoNode = true;
+  fencers.describe = async () => ({ ...TRAITS, actions: [...TRAITS.actions, 'status'] });
+  for (const id of [1, 2]) await fencers.start(id);
+  fencers.configure(setup);
+  return fencers;
+}
+
+for (const [name, { devices, levels = [], act, events }] of Object.entries(STORIES))
+  t.test(name, async (t) => {
+    const topology = levels.map(
+      (ids, at) => `<fencing-level id="l${at}" target="n1" index="${at + 1}" devices="${ids}"/>`,
+    );
+    const fencers = await pairWith({ devices, topology: topology.join('') });
+    fencers.drivers.get(2)?.onEvent((event) => {
+      if (event.kind === 'fenced' && event.action.target === 'n2' && event.action.action !== 'on')
+        fencers.note('n2 is fenced');
+    });
+    act?.(fencers);
+    fencers.at(9, () => fencers.lose(1));
+    fencers.at(10, () => fencers.fence({ target: 'n1' }, 2));
+    await fencers.host.timeline.play(300_000);
+    const seen = fencers.events
+      .filter((event) => !event.endsWith('on n2'))
+      .map((event) => event.replace(/ n2 (?!is)/, ' '));
+    t.equal(seen.join(', '), events);
+  });
+
+t.test('two members that fence each other take turns', async (t) => {
+  const fencers = await pairWith({ devices: { a: { ...BOTH, takes_reboot: '8' } } });
+  for (const id of [1, 2]) fencers.at(10, () => fencers.fence({ target: `n${3 - id}` }, id));
+  await fencers.host.timeline.play(300_000);
+  t.same(
+    fencers.events.filter((event) => /reboot/.test(event)),
+    ['10 n1 a reboot n2', '18 n2 a reboot n1'],
+  );
+});

@@ -205,6 +205,7 @@ export const HEALTHY: Readonly<Record<string, Variation>> = {
   'an alert on nodes of an older release': { ...missingAlert('true'), onN2: {} },
   'two nodes with a random delay': PAIR,
   'two nodes with the built-in delays': { ...PAIR, devices: device() },
+  'two nodes with equal delays': { ...PAIR, devices: device({ pcmk_delay_base: '20s' }) },
   'two nodes with a delay for one': { ...PAIR, devices: device({ pcmk_delay_base: 'n1:5s' }) },
   'two nodes with a priority delay': {
     ...PAIR,
@@ -257,7 +258,14 @@ type Broken = Readonly<Record<string, readonly [Variation, ...HealthCode[]]>>;
 export const BROKEN_IN_CIB: Broken = {
   'fencing disabled': [{ options: { 'fencing-enabled': 'false' } }, 'fencing-disabled'],
   'two nodes without a delay': [{ ...PAIR, devices: device(), options: { 'fencing-race-delay': '0' } }, 'fencing-race'],
-  'two nodes with equal delays': [{ ...PAIR, devices: device({ pcmk_delay_base: '20s' }) }, 'fencing-race'],
+  'a device that is slower than the race delay': [
+    { ...PAIR, devices: device(), facts: { durations: [{ ...took('n1', 'stonith', 35_000), agentMs: 20_000 }] } },
+    'fencing-race',
+  ],
+  'two nodes with only equal delays': [
+    { ...PAIR, devices: device({ pcmk_delay_base: '20s' }), options: { 'fencing-race-delay': '0' } },
+    'fencing-race',
+  ],
   'a priority delay below twice the random one': [
     { ...PAIR, options: { 'priority-fencing-delay': '19s' } },
     'priority-delay-short',

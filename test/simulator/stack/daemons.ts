@@ -7,6 +7,7 @@ import { StatusSection } from '../../../daemon/attributes/status.js';
 import type { Driver } from '../../../daemon/cib/driver.js';
 import type { ControllerDriver } from '../../../daemon/controller/driver.js';
 import { startController } from '../../../daemon/controller/startup.js';
+import { hasLeftResourcesRunning } from '../../../daemon/fencer/left-running.js';
 import { SecretSource } from '../../../lib/agents/secret-source.js';
 import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
@@ -83,13 +84,14 @@ async function runFencer(spawned: Spawned): Promise<DaemonService> {
   const { node } = machine;
   const { fencing, cib, fenceAgentMs } = site.configuration;
   const traits = fencing === 'disk' ? { ...TRAITS, unfences: true, onTarget: ['on'] } : TRAITS;
-  await requireCib(spawned, 'pacemaker-fenced');
+  const client = await requireCib(spawned, 'pacemaker-fenced');
   const fencer = await FakeFencer.start(process, openMembership(spawned), site.random, site.power, {
     async describe() {
       if (fenceAgentMs.metadata > 0)
         await new Promise<void>((done) => process.after(site.random.between(0, fenceAgentMs.metadata), done));
       return traits;
     },
+    hasLeftResourcesRunning: (target) => hasLeftResourcesRunning(client, target, process.clock.now()),
     boot: machine.bootId,
     followsCib: true,
     panic: () => process.exit(PANIC),

@@ -33,7 +33,7 @@ export const EXCLUDED: Readonly<Record<string, readonly string[]>> = {
     'container-attribute-target',
     ...['strategy', 'base', 'green', 'yellow', 'red'].map((name) => `node-health-${name}`),
   ],
-  "needs corosync.conf's two_node, which the fencer's own tests supply": ['fencing-race-delay'],
+  "needs corosync.conf's two_node, which only scenarios and the fencer's own tests supply": ['fencing-race-delay'],
   'depends on CPU load, which is not simulated': ['load-threshold'],
   'is another form of one that is drawn': [
     'no-quorum-policy=suicide',

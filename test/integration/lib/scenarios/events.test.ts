@@ -72,7 +72,7 @@ t.test('two nodes race', async (t) => {
   const equal = await running([POWER, ...WEB, 'property fencing-race-delay=0'], 2);
   await check(t, equal, 'isolate node2; expect web started', 'if the sides fence each other at the same time');
   t.match(await equal.step('audit'), { ok: false, said: 'both sides would be fenced' });
-  const random = await running([power('pcmk_delay_max=10'), ...WEB], 2);
+  const random = await running([power('pcmk_delay_max=10'), ...WEB, 'property fencing-race-delay=0'], 2);
   await check(
     t,
     random,

@@ -55,6 +55,14 @@ const CASES: Readonly<Record<string, readonly [Incident, RegExp]>> = {
   'a join': [{ ...FENCED, nodes: ['n1', '~n2'] }, /^Waiting for n2 to join\n/],
   'unreported fencing': [LOST, /for n3, which needs fencing\n.*not reported a fencing request.*--confirm n3/s],
   fencing: [{ ...LOST, states: notice('fencing', '0 10 n3') }, /for fencing of n3 .*each device is 1m/s],
+  'the query before a race delay': [
+    { ...LOST, states: notice('race', '0 0 n3 30 0') },
+    /race delay before the fencing of n3\n.*asks the fence device.*waits 30s from its answer/s,
+  ],
+  'a race delay': [
+    { ...LOST, states: notice('race', `0 0 n3 30 ${NOW + 18}`) },
+    /race delay before the fencing of n3\n.*waits 30s, until 20\d\d-.*No action is needed/s,
+  ],
   'failing fencing': [{ ...LOST, states: notice('fencing', '3 10 n3') }, /n3 \(12s so far\).*3 of 10 attempts/s],
   'abandoned fencing': [{ ...LOST, states: notice('fencing', '10 10 n3') }, /gave up after attempt 10/],
   'fencing of a node that has returned': [
@@ -103,6 +111,14 @@ t.test("a pending entry and the DC's notice are one wait", async (t) => {
 
 t.test('without a fence device, no fencing is awaited', async (t) => {
   t.match(waitsOf(scheduled({ ...LOST, resources })), [{ kind: 'fencing', subject: 'a device to fence n3' }]);
+});
+
+t.test('maintenance mode is the reason why a lost node is not fenced', async (t) => {
+  const waits = waitsOf(scheduled({ ...LOST, options: { ...LOST.options, 'maintenance-mode': 'true' } }));
+  t.match(
+    waitLines(waits).join('\n'),
+    /n3, which needs fencing.*No node is fenced in maintenance mode.*maintenance off/s,
+  );
 });
 
 t.test('stale records are not waits', async (t) => {

@@ -8,10 +8,11 @@ import { readConfiguration } from '../../../../lib/fencing/configuration.js';
 import { SBD_WATCHDOG_TIMEOUT_MS } from '../configuration.js';
 import { PLAIN } from '../features.js';
 import type { Machine } from '../machine.js';
+import { metaAttributes } from '../operator.js';
 import { OUTLETS } from '../outlets.js';
 import type { Run } from '../run.js';
 import { LAB_TIMINGS, OUTAGE_DEADLINE_MS } from '../timings.js';
-import { keepFencerDown, place, rolesOf, type Scenario } from './steps.js';
+import { apply, keepFencerDown, logOf, place, rolesOf, type Scenario } from './steps.js';
 
 const fencerOf = ({ site }: Run, { id }: Member) => site.machines.get(id)?.processes.get('fencer');
 
@@ -55,6 +56,28 @@ const switchOffLiveNode = (answerDelay: number): Scenario => ({
 });
 
 export const FENCER: Readonly<Record<string, Scenario>> = {
+  'a node that has stopped cleanly with unmanaged resources does not count as self-fenced': {
+    features: { fencing: 'watchdog' },
+    async play(run) {
+      const { site } = run;
+      const [dc, node] = rolesOf(site);
+      await place(run, 'a', node);
+      await apply(run, metaAttributes('a', { 'is-managed': 'false' }));
+      site.machines.get(node.id)?.shutDown();
+      await run.until('it has stopped', () => !site.machines.has(node.id));
+      run.faults.fence(node, 0, dc);
+      assert.match(await logOf(run, 120_000), /Error occurred .*stopped cleanly with active resources/);
+      void site.change(site.dc, metaAttributes('a', { 'is-managed': 'true' }));
+      await run.pass(120_000);
+      assert.deepEqual(
+        site.nodelist.filter(({ name }) => site.reality.of(name).has('a')),
+        [node],
+      );
+      site.restart(node);
+      await run.until('all nodes have joined', () => run.oracle.isAsConfigured);
+    },
+  },
+
   'watchdog fencing succeeds if its target has booted into Corosync alone': {
     features: { fencing: 'watchdog' },
     async play(run) {

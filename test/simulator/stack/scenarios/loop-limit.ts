@@ -6,7 +6,7 @@ import type { Member } from '../../../../lib/clients/membership/membership.js';
 import { pairs } from '../../../harness/cib.js';
 import type { Features } from '../features.js';
 import type { Machine } from '../machine.js';
-import { merge, standby } from '../operator.js';
+import { merge, move, standby } from '../operator.js';
 import type { Run } from '../run.js';
 import { readStatus } from '../status.js';
 import { logOf, place, type Scenario } from './steps.js';
@@ -24,24 +24,42 @@ async function untilServing(run: Run, ...absent: Member[]): Promise<void> {
   await run.until('the other nodes run all resources', () => oracle.runsAsConfigured(present()));
 }
 
-/** The node loses power, is fenced, and boots. */
-async function crash(run: Run, node: Member): Promise<void> {
-  const { site } = run;
+/** `a` fails on the node's current boot, and cannot be stopped. */
+async function breakStop(run: Run, node: Member): Promise<void> {
+  const { site, oracle } = run;
+  void site.change(site.dc, move('a', node));
+  await run.pass(2000);
+  await run.until('a has moved', () => site.reality.of(node.name).has('a'));
+  await run.pass(5000);
   const boot = site.bootOf(node.name);
-  const read = site.log.length;
-  run.faults.rebootsFencedNodes = false;
-  run.faults.crash(node.name);
-  await run.until(`${node.name} is fenced`, () =>
-    site.log.slice(read).some((line) => line.includes(`Peer ${node.name} was terminated`)),
-  );
-  site.boot(node);
-  assert.equal(site.bootOf(node.name), boot + 1);
+  oracle.checksDependencies = false;
+  oracle.fencing.blame(node.name);
+  site.fault = (on, { resource }) => on === node.name && resource === 'a' && site.bootOf(on) === boot;
 }
 
+const fencedFor =
+  (cause: (run: Run, node: Member) => unknown) =>
+  async (run: Run, node: Member): Promise<void> => {
+    const { site } = run;
+    const boot = site.bootOf(node.name);
+    const read = site.log.length;
+    run.faults.rebootsFencedNodes = false;
+    await cause(run, node);
+    await run.until(`${node.name} is fenced`, () =>
+      site.log.slice(read).some((line) => line.includes(`Peer ${node.name} was terminated`)),
+    );
+    site.boot(node);
+    assert.equal(site.bootOf(node.name), boot + 1);
+  };
+
+/** The node is fenced, and boots. */
+const failStop = fencedFor(breakStop);
+const losePower = fencedFor(({ faults }, { name }) => faults.crash(name));
+
 async function hold(run: Run, node = lastNode(run)): Promise<Member> {
-  await crash(run, node);
+  await failStop(run, node);
   await hasJoined(run);
-  await crash(run, node);
+  await failStop(run, node);
   await run.until(`${node.name} is held`, () => isHeld(run, node));
   await untilServing(run, node);
   return node;
@@ -61,7 +79,7 @@ const staysOut = (features: Partial<Features>): Scenario => ({
     const node = await hold(run);
     await run.pass(SETTLE_MS, () => !isHeld(run, node));
     assert.ok(isHeld(run, node), 'it stays out');
-    assert.match(await statusOf(run), /node\d is held out .* after 2 fencings, .*no longer part of the cluster/);
+    assert.match(await statusOf(run), /node\d is held out .* after 2 fencings, .*a failed there/);
 
     site.powerOff(node.name);
     site.boot(node);
@@ -112,7 +130,7 @@ const isNeeded = (rest: (run: Run, peer: Member) => Promise<unknown>): Scenario 
     void rest(run, site.nodelist[0] as Member);
     await run.pass(SETTLE_MS);
     for (let round = 0; round < 2; round++) {
-      await crash(run, node);
+      await failStop(run, node);
       await run.until('it serves again', () => site.isIdle && site.reality.of(node.name).has('a'));
     }
   },
@@ -143,7 +161,7 @@ const probesAlone: Scenario = {
   async play(run) {
     const { site, oracle } = run;
     const node = lastNode(run);
-    await crash(run, node);
+    await failStop(run, node);
     await hasJoined(run);
     await place(run, 'a', node);
     const boot = site.bootOf(node.name);
@@ -179,7 +197,7 @@ const bootsDuringFencing: Scenario = {
     run.faults.rebootsFencedNodes = false;
     for (let round = 1; round <= 30; round++) {
       site.power.answerDelay = site.random.between(1000, 6000);
-      run.faults.crash(node.name);
+      await breakStop(run, node);
       await run.until(`it is held after fencing ${round}`, () => isHeld(run, node), SETTLE_MS);
       site.restart(node);
       await hasJoined(run);
@@ -222,9 +240,10 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
     features: LIMITED,
     async play(run) {
       const node = lastNode(run);
-      await crash(run, node);
+      await failStop(run, node);
       await hasJoined(run);
-      run.faults.crash(node.name);
+      run.faults.rebootsFencedNodes = false;
+      await breakStop(run, node);
       await run.pass(35 * 60_000);
       run.site.boot(node);
       await hasJoined(run);
@@ -248,9 +267,9 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
     async play(run) {
       const { site } = run;
       const node = lastNode(run);
-      await crash(run, node);
+      await failStop(run, node);
       await hasJoined(run);
-      await crash(run, node);
+      await failStop(run, node);
       run.faults.cutOff([node]);
       site.fault = (on, { resource, action }) => on === node.name && resource === 'fence' && action === 'stop';
       site.reality.set(node.name, 'fence', 'started');
@@ -265,9 +284,9 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
     features: LIMITED,
     async play(run) {
       const node = lastNode(run);
-      await crash(run, node);
+      await failStop(run, node);
       await hasJoined(run);
-      await crash(run, node);
+      await failStop(run, node);
       run.site.fault = (on, { resource, action }) => {
         if (on === node.name) run.oracle.fail(`${action} of ${resource} runs on the held node`);
         return false;
@@ -283,14 +302,14 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
       const node = await hold(run);
       const other = run.site.nodelist[0] as Member;
       for (let round = 0; round < 3; round++) {
-        // Without quorum nobody fences the lost node, until the held one has returned.
-        await crash(run, other);
+        await failStop(run, other);
         await run.pass(SETTLE_MS);
         await untilServing(run);
         assert.ok(run.site.held.size < 2, `${node.name} and ${other.name} are both held`);
+        // The fencing may have woken the first node, and the cluster can then spare this one.
         if (run.site.held.has(other.name)) return;
       }
-      assert.fail(`${other.name} was never held`);
+      assert.ok(isHeld(run, node), `${other.name} is not held, although ${node.name} is back`);
     },
   },
 
@@ -302,7 +321,7 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
       const other = site.nodelist[0] as Member;
       site.restart(node);
       await hasJoined(run);
-      await crash(run, other);
+      await failStop(run, other);
       await hasJoined(run);
       for (const each of [node, other]) run.faults.crash(each.name);
       await run.pass(10_000);
@@ -331,10 +350,24 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
     },
   },
 
-  'without a limit no node is held': isNotCounted(crash, { options: { 'fencing-loop-limit': '0' } }),
+  'a held node is woken after the period': {
+    features: LIMITED,
+    async play(run) {
+      const node = await hold(run);
+      await run.pass(28 * 60_000, () => !isHeld(run, node));
+      assert.ok(isHeld(run, node), 'it stays out for the period');
+      await run.pass(4 * 60_000);
+      assert.ok(run.oracle.isAsConfigured && !isHeld(run, node), 'it has joined');
+    },
+  },
+
+  'the loss of a node does not count': isNotCounted(losePower),
+  'by default two nodes hold nobody': isNotCounted(failStop, { nodes: 2 }),
+  'by default three nodes have a limit': { play: async (run) => void (await hold(run)) },
+  'without a limit no node is held': isNotCounted(failStop, { options: { 'fencing-loop-limit': '0' } }),
   'fencings further apart than the period do not count': isNotCounted(async (run, node) => {
     await run.pass(31 * 60_000);
-    await crash(run, node);
+    await failStop(run, node);
   }),
   'fencing by stonith_admin does not count': isNotCounted(async ({ faults }, node) => faults.fence(node)),
   'fencing by the terminate attribute does not count': isNotCounted(async ({ site, oracle }, { name }) => {
@@ -348,6 +381,6 @@ export const LOOP_LIMIT: Readonly<Record<string, Scenario>> = {
     const { bootId, system } = run.site.machines.get(node.id) as Machine;
     void run.site.change(run.site.dc, excuseFencing(String(node.id), bootId, Math.floor(system.clock.now() / 1000)));
     await run.pass(2000);
-    await crash(run, node);
+    await failStop(run, node);
   }),
 };

@@ -1,9 +1,11 @@
 /** Two nodes split, while users write on both. */
 
 import assert from 'node:assert/strict';
+import type { Member } from '../../../../lib/clients/membership/membership.js';
 import type { Features } from '../features.js';
 import { metaAttributes } from '../operator.js';
-import type { Scenario } from './steps.js';
+import type { Run } from '../run.js';
+import { place, type Scenario } from './steps.js';
 
 const WRITES = 12;
 
@@ -42,8 +44,73 @@ const leavesOneSurvivor = (features: Partial<Features>): Scenario => ({
   },
 });
 
+const PAIR = { nodes: 2, hasTwoNode: true };
+/** The default of `fencing-race-delay`. */
+const STEP_MS = 15_000;
+/** What the nodes may differ by in noticing a split, and in reaching a device. */
+const SKEW_MS = 4000;
+const ROUNDS = 6;
+
+interface Outage {
+  readonly switchingMs: () => number;
+  /** For how long from the split on the devices are unreachable. */
+  readonly devicesMs: number;
+  readonly splitMs: number;
+}
+
+/** @returns the nodes that are still on afterwards */
+async function survivorsOf(run: Run, { switchingMs, devicesMs, splitMs }: Outage): Promise<Member[]> {
+  const { site, faults } = run;
+  const { nodelist, timeline } = site;
+  const reachableAt = timeline.now + devicesMs;
+  const isOff = (name: string): boolean => site.machineOf(name) === undefined;
+  site.power.hardware = { switchingMs, isReachable: () => timeline.now >= reachableAt, isOff };
+  faults.rebootsFencedNodes = false;
+  faults.cutOff([site.random.pick(nodelist)]);
+  await run.pass(splitMs);
+  site.cutOff = [];
+  site.rewire();
+  await run.pass(Math.max(0, devicesMs - splitMs) + 120_000);
+  return nodelist.filter(({ name }) => !isOff(name));
+}
+
+async function serveOn(run: Run, node: Member): Promise<void> {
+  for (const resource of ['a', 'b']) await place(run, resource, node);
+}
+
+const survivesOutages: Scenario = {
+  features: PAIR,
+  async play(run) {
+    const { site } = run;
+    const { random } = site;
+    await serveOn(run, random.pick(site.nodelist));
+    for (let round = 0; round < ROUNDS; round++) {
+      const splitMs = random.between(10_000, 150_000);
+      const devicesMs = random.pick([0, splitMs, splitMs, random.between(0, 150_000)]);
+      const switchingMs = (): number => random.between(100, STEP_MS - SKEW_MS);
+      const survivors = await survivorsOf(run, { switchingMs, devicesMs, splitMs });
+      assert.notEqual(survivors.length, 0, `both nodes are off (split ${splitMs} ms, devices ${devicesMs} ms)`);
+      site.bootAll();
+      await run.until('all nodes have joined', () => run.oracle.isAsConfigured);
+    }
+  },
+};
+
+/** The documented limit, which shows that the devices can switch both nodes off. */
+const isTooSlow: Scenario = {
+  features: PAIR,
+  async play(run) {
+    const outage = { switchingMs: () => STEP_MS + 2 * SKEW_MS, devicesMs: 0, splitMs: 120_000 };
+    assert.deepEqual(await survivorsOf(run, outage), []);
+    run.site.bootAll();
+    await run.until('all nodes have joined', () => run.oracle.isAsConfigured);
+  },
+};
+
 export const SPLITS: Readonly<Record<string, Scenario>> = {
   'a split of two nodes leaves one survivor, with every acknowledged change': leavesOneSurvivor({ hasTwoNode: true }),
+  'one of two nodes survives an outage that also cuts off their power devices': survivesOutages,
+  'power devices that are slower than the race delay switch both nodes off': isTooSlow,
   'a split of two nodes with a quorum device leaves one survivor, with every acknowledged change': leavesOneSurvivor({
     hasQdevice: true,
   }),
