@@ -95,7 +95,8 @@ t.test('the undo of a removal puts the constraints and the order of a group back
   const before = await must('cibadmin -Q -o configuration');
   await must(`${remove("//primitive[@id!='app'] | //rsc_order")}; cibadmin --replace --xml-file new.xml`);
   const after = await must('cibadmin -Q -o configuration');
-  await must("until crm cib log | tail -1 | grep -q 'its command has ended'; do sleep 0.1; done; crm_resource --wait");
+  const [revision] = (await must('crm cib log | tail -1')).split(' ');
+  await must(`crm -w cib undo ${revision}`);
   t.equal(await must('cibadmin -Q -o configuration'), before);
   await must(`crm -w cib redo ${revision}`);
   t.equal(await must('cibadmin -Q -o configuration'), after);
