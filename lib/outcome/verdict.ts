@@ -1,5 +1,6 @@
 /** A change's verdict: its actions, and then the operator's probe and the soak. */
 
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Follower } from './follower.js';
 import { hasWorked, type Outcome, operationsText } from './outcome.js';
@@ -33,6 +34,13 @@ export async function verdictOf(follower: Follower, checks: Checks, trial?: Tria
   }
   if (!context.isInterrupted?.() || outcome.failures.length > 0) return outcome;
   return overruled({ ...outcome, problems: [], deviations: [] }, 'unknown', 'the command was interrupted');
+}
+
+/** The verdict for a command that has waited until the whole cluster is idle. */
+export async function verdictAt(follower: Follower, cluster: Cluster, isTimeout = false): Promise<Outcome> {
+  const outcome = await follower.outcomeAt(cluster, isTimeout);
+  // An agent may still set the attribute or score that a start needs.
+  return outcome.verdict === 'failed' && outcome.failures.length === 0 && !isTimeout ? follower.follow() : outcome;
 }
 
 /** A resource of the command's files that was failing before, and fails during the soak, has an outage of its own. */

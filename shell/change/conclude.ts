@@ -15,7 +15,7 @@ import {
 } from '../../lib/outcome/outcome.js';
 import type { ResultLog } from '../../lib/outcome/result-log.js';
 import { followTrial } from '../../lib/outcome/trial.js';
-import { verdictOf } from '../../lib/outcome/verdict.js';
+import { verdictAt, verdictOf } from '../../lib/outcome/verdict.js';
 import { withOwnInterruption } from '../interruption.js';
 import { warnIfRestricted } from '../levels/schedule.js';
 import { report } from '../report.js';
@@ -128,9 +128,7 @@ async function waitAndJudge(session: Session, { log, written = {} }: LineChange)
   let isGood = true;
   const hasReached = await awaitGoals(session, written.goals, async (cluster, isTimeout) => {
     if (!follower) return;
-    let outcome = await follower.outcomeAt(cluster, isTimeout);
-    // An agent may still set the attribute or score that a start needs.
-    if (outcome.verdict === 'failed' && outcome.failures.length === 0 && !isTimeout) outcome = await follower.follow();
+    const outcome = await verdictAt(follower, cluster, isTimeout);
     isGood = isSuccess(outcome);
     session.answer?.attach('outcome', outcome, OUTCOME_OUTPUT);
     if (outcome.verdict !== 'as-planned') session.say(isGood ? 'warning' : 'error', verdictLines(outcome).join('\n'));

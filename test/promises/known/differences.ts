@@ -16,8 +16,6 @@ import {
   finds,
   goesBy,
   inEither,
-  isTargetDown,
-  isWaitOfPcs,
   witness,
 } from './entry.js';
 
@@ -65,14 +63,6 @@ export const DIFFERENCES: readonly Entry[] = [
       'saved file',
       { follow: 'rollback', also: { kind: 'ban', target: 'pings', node: 'node1' } },
     ),
-  },
-  {
-    name: 'The `--wait` of pcs checks only the goal of its command',
-    kinds: ['outage confirmed', 'answers differ'],
-    covers: inEither((run) => isWaitOfPcs(run) && !(goesBy(run, 'pcs') && isTargetDown(run))),
-    witness: witness({ kind: 'property', name: 'symmetric-cluster', value: 'false' }, 'pushed file', {
-      follow: 'wait',
-    }),
   },
   {
     name: 'A followed `apply` answers for all resources of its files',

@@ -1,17 +1,7 @@
 /** What the two tables of known violations share. */
-import {
-  type Case,
-  type Circumstance,
-  CREATED,
-  type Follow,
-  type Intent,
-  type Interference,
-  primitivesOf,
-  type Target,
-} from '../cases/case.js';
-import { valuesIn } from '../cases/names.js';
+import type { Case, Circumstance, Follow, Intent, Interference } from '../cases/case.js';
 import type { Kind, Violation } from '../oracles/violation.js';
-import { type Run, waitsAnyway } from '../play/play.js';
+import type { Run } from '../play/play.js';
 
 export interface Entry {
   readonly name: string;
@@ -62,18 +52,6 @@ export const goesBy = ({ way }: Run, ...routes: string[]): boolean => routes.inc
 export const failsWith = ({ status, output }: Run, message: RegExp): boolean => status !== 0 && message.test(output);
 
 export const EDIT_DB: Intent = { kind: 'parameter', target: 'db', value: 'edited' };
-
-export const PCS_ROUTES = ['pcs', 'pushed file', 'redirected file'];
-
-/** Whether `--wait` has succeeded, for a command that does not wait and check anyway. */
-export const isWaitOfPcs = (run: Run): boolean =>
-  goesBy(run, ...PCS_ROUTES) && run.way.follow === 'wait' && run.status === 0 && !waitsAnyway(run.given);
-
-/** Whether a resource that the change names or creates stays down. */
-export function isTargetDown({ given, outages }: Run): boolean {
-  const targets = valuesIn(given.change, ['target']).flatMap((target) => primitivesOf(target as Target));
-  return [...targets, CREATED].some((name) => outages?.lasting.includes(name));
-}
 
 export const FAILED_START = {
   interferences: [{ kind: 'agent fails', target: 'db', action: 'start', isLasting: false }],

@@ -2,6 +2,5 @@
 import { COPY_FAULTS } from './copy-faults.js';
 import type { Entry } from './entry.js';
 import { GATE_FAULTS } from './gate-faults.js';
-import { VERDICT_FAULTS } from './verdict-faults.js';
 
-export const OPEN_FAULTS: readonly Entry[] = [...COPY_FAULTS, ...GATE_FAULTS, ...VERDICT_FAULTS];
+export const OPEN_FAULTS: readonly Entry[] = [...COPY_FAULTS, ...GATE_FAULTS];

@@ -16,6 +16,7 @@ import {
   changeBy,
   committingClient,
   type RemovalPolicy,
+  type Reviewer,
   Transaction,
   watchingTrials,
 } from '../../../lib/editing/transaction.js';
@@ -27,6 +28,7 @@ import { Refused } from './errors.js';
 import { reviewerFor, settingsFor } from './findings.js';
 import type { OptionName } from './options.js';
 import type { GivenOptions } from './parse.js';
+import type { AwaitedChange } from './verdict.js';
 
 /** Returns the ids of the objects that it creates or changes, if there are any. */
 type Change = (editor: ConfigurationEditor) => Iterable<string> | undefined;
@@ -42,6 +44,8 @@ export class PcsContext {
   pushed: string | undefined;
   /** The agents whose metadata it has read, perhaps from the cache. */
   agents = new Map<string, AgentName>();
+  /** With --wait, from the first commit on. */
+  awaited: AwaitedChange | undefined;
   private client: Promise<CibClient> | undefined;
 
   constructor(
@@ -165,7 +169,13 @@ export class PcsContext {
    * @throws CibError
    */
   readonly write = async (edits: Edits, removal?: RemovalPolicy, changed?: Iterable<string>): Promise<Committed> =>
-    new Transaction(await this.cib(), edits, this.nextSettings(removal, changed)).commit(reviewerFor(this));
+    new Transaction(await this.cib(), edits, this.nextSettings(removal, changed)).commit(await this.reviewer());
+
+  private async reviewer(): Promise<Reviewer> {
+    if (this.has('wait') && (await this.cib()).backend === 'live')
+      this.awaited ??= new (await import('./verdict.js')).AwaitedChange(this);
+    return this.awaited?.watching(reviewerFor(this)) ?? reviewerFor(this);
+  }
 
   /** Like `write`, for constraints that the command removes again. */
   async writeTemporary(edits: Edits, temporary: TemporaryConstraints): Promise<void> {
@@ -185,7 +195,7 @@ export class PcsContext {
     return committingClient(client, async (request) => {
       const settings = this.nextSettings(removal);
       const change = await changeBy(client, byRequest(request, settings.now));
-      return new Transaction(client, change, settings).commit(reviewerFor(this));
+      return new Transaction(client, change, settings).commit(await this.reviewer());
     });
   }
 }

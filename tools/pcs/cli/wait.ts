@@ -33,7 +33,7 @@ export function prepareWait(context: PcsContext, isDeprecated = true): Wait {
     },
     async done(resources = [], running) {
       if (running === false) return this.reached(resources.map((id) => ({ kind: 'stop', id })));
-      const cluster = await waitUntilIdle(context, waitSeconds(context));
+      const cluster = await judgedWait(context, []);
       const { isRunning, nodesByRole } = await import('../../../lib/services/presence.js');
       for (const id of resources) {
         const placement = nodesByRole(cluster, id);
@@ -42,8 +42,15 @@ export function prepareWait(context: PcsContext, isDeprecated = true): Wait {
       }
       reports.check();
     },
-    reached: async (goals) => reportGoals(context, await waitUntilIdle(context, waitSeconds(context)), goals),
+    reached: async (goals) => reportGoals(context, await judgedWait(context, goals), goals),
   };
+}
+
+async function judgedWait(context: PcsContext, goals: readonly Goal[]): Promise<Cluster> {
+  const seconds = waitSeconds(context);
+  const cluster = await waitUntilIdle(context, seconds);
+  await context.awaited?.judge(cluster, goals, seconds * 1000);
+  return cluster;
 }
 
 /** Whether a part of the resource is meant to run, and has a recorded failure. */
