@@ -90,5 +90,6 @@ export function nodeTest(tree: Tree, axis: Axis, test: string): (node: number) =
   const principal = axis === 'attribute' || axis === 'namespace' ? axis : 'element';
   if (test === '*') return (node) => tree.kindOf(node) === principal;
   if (test === 'xml:*') return (node) => tree.nameOf(node).startsWith('xml:') && tree.kindOf(node) === principal;
+  if (principal === 'element') return (node) => tree.elementOf(node)?.name === test;
   return (node) => tree.nameOf(node) === test && tree.kindOf(node) === principal;
 }

@@ -20,6 +20,9 @@ const DISJOINT: readonly Axis[] = ['self', 'child', 'attribute', 'namespace'];
 const ASCENDING: readonly (Axis | undefined)[] = ['parent', 'ancestor', 'ancestor-or-self'];
 
 export function compilePath({ start, predicates, steps }: Path, tree: Tree, compile: Compile): Evaluator<NodeSet> {
+  const [only] = steps;
+  if (start === 'context' && steps.length === 1 && only?.axis === 'attribute' && isOneName(only))
+    return ({ node }) => new NodeSet(tree.attributeOf(node, only.test));
   const compiled = joinDescents(steps).map(
     (step, i, all): CompiledStep => ({
       select: compileStep(step, tree, compile),
@@ -32,6 +35,8 @@ export function compilePath({ start, predicates, steps }: Path, tree: Tree, comp
   const filters = predicates.map(compile);
   return (context) => applySteps(tree, compiled, filter(tree, filters, (first(context) as NodeSet).nodes));
 }
+
+const isOneName = ({ test, predicates }: Step): boolean => predicates.length === 0 && !/[*)]$/.test(test);
 
 /** `//name` is short for `/descendant-or-self::node()/child::name`, which one step can do. */
 function joinDescents(steps: readonly Step[]): Step[] {

@@ -118,6 +118,15 @@ export class Tree {
     return text;
   }
 
+  /** The result of `@name`, which most predicates consist of. It costs the steps of a walk over all attributes. */
+  attributeOf(node: number, name: string): number[] {
+    const flat = this.elementOf(node)?.flat ?? [];
+    let at = flat.indexOf(name);
+    while (at % 2 === 1) at = flat.indexOf(name, at + 1);
+    this.spend(2 + flat.length / 2 + Number(at >= 0));
+    return at < 0 ? [] : [node + ATTRIBUTE_SLOT + at / 2];
+  }
+
   private attributePart(node: number, part: 0 | 1): string {
     const { flat } = this.nodes[this.indexOf(node)] as Element;
     return flat[((node % this.stride) - ATTRIBUTE_SLOT) * 2 + part] as string;

@@ -14,11 +14,10 @@ const ALWAYS = [
   `${ABSENT}[@in_ccm!='false' and @in_ccm!='0']`,
   `${ABSENT}/${OPERATION}[@interval='0' and not(@operation='stop' and @rc-code='0') and not(@operation='monitor' and @rc-code='7')]`,
 ];
-const BLOCKED = `${STATE}/${OPERATION}[@rc-code!='0' and (@operation='stop' or @${MAY_BE_ACTIVE})]`;
+const IS_BLOCKED = `@rc-code!='0' and (@operation='stop' or @${MAY_BE_ACTIVE})`;
 /** A probe that has found its resource active is recorded as a failure too. */
-const FAILED = `${STATE}/${OPERATION}[contains(@id,'${LAST_FAILURE}') and not(@operation='monitor' and @interval='0' and (@rc-code='0' or @rc-code='8'))]`;
-/** These matter under a policy that fences or blocks. */
-const UNDER_POLICY = [`${STATE}[/cib/@have-quorum='0' or /cib/@have-quorum='false']`, FAILED];
+const HAS_FAILED = `contains(@id,'${LAST_FAILURE}') and not(@operation='monitor' and @interval='0' and (@rc-code='0' or @rc-code='8'))`;
+const LACKS_QUORUM = `${STATE}[/cib/@have-quorum='0' or /cib/@have-quorum='false']`;
 
 const namesPolicy = ({ flat }: Element): boolean => flat.some((value) => /^(?:fence|suicide|block)$/i.test(value));
 
@@ -26,10 +25,12 @@ const namesPolicy = ({ flat }: Element): boolean => flat.some((value) => /^(?:fe
 export async function isAtStake(client: CibClient, cibs?: readonly Element[]): Promise<boolean> {
   const configurations = cibs?.flatMap((cib) => cib.elements('configuration'));
   if (configurations?.some((each) => each.child('constraints')?.elements('rsc_ticket').some(namesPolicy))) return true;
+  // A failure and the loss of quorum matter only under a policy that fences or blocks.
+  const hasPolicy = configurations?.some((each) => each.some(namesPolicy)) ?? true;
   const xpaths = [
     ...ALWAYS,
-    BLOCKED,
-    ...((configurations?.some((each) => each.some(namesPolicy)) ?? true) ? UNDER_POLICY : []),
+    `${STATE}/${OPERATION}[${IS_BLOCKED}${hasPolicy ? ` or ${HAS_FAILED}` : ''}]`,
+    ...(hasPolicy ? [LACKS_QUORUM] : []),
     configurations ? `${STATE}[@remote_node]` : "/cib/configuration/constraints/rsc_ticket[@loss-policy='fence']",
   ];
   return ((await findElements(client, xpaths.join(' | '), true).catch(ignoreCibError)) ?? []).length > 0;
