@@ -50,6 +50,8 @@ const keepsLock = ({ request: { action }, exitStatus }: OperationResult): boolea
 /** `inherited`: a remote node whose connection was handed over, so the earlier entries are only in the CIB. */
 export type NodeKind = 'cluster' | 'remote' | 'inherited';
 
+export type Definition = Pick<ResourceAction, 'agent' | 'parameters'>;
+
 export class NodeHistory {
   private readonly resources = new Map<string, ResourceHistory>();
   /**
@@ -61,6 +63,8 @@ export class NodeHistory {
   private readonly cancelled = new WeakSet<Element>();
   /** Clone instances that this controller has seen promoted, or has promoted. A refresh does not change that. */
   private readonly promoted = new Set<string>();
+  /** How the resources that may be active were started, from the erasure of their history until their next action. */
+  private readonly erased = new Map<string, Definition>();
   /** Resources may have been promoted here before this controller began to track them. */
   hasUnknownPast: boolean;
   /** A resource was started here, or found running. A failed probe or stop shows neither. */
@@ -80,6 +84,12 @@ export class NodeHistory {
 
   get(resource: string): Readonly<ResourceHistory> | undefined {
     return this.resources.get(resource);
+  }
+
+  takeErased(resource: string): Definition | undefined {
+    const definition = this.erased.get(resource);
+    this.erased.delete(resource);
+    return definition;
   }
 
   nameOf({ id, longId = id }: GraphResource): string {
@@ -328,9 +338,9 @@ export class NodeHistory {
 
   /**
    * Forget a resource, also in the executor, so that it is probed again.
-   * @param isStopped an operator has confirmed that
+   * @param isConfirmed an operator has confirmed that it is stopped
    */
-  forget(resource: string, answer: UnrecordedResult | undefined, isStopped = false): void {
+  forget(resource: string, answer: UnrecordedResult | undefined, isConfirmed = false): void {
     const { id, name } = this.node;
     const history = this.resources.get(resource);
     if (history) this.emit({ kind: 'migration-obsolete', resource, target: name });
@@ -340,12 +350,14 @@ export class NodeHistory {
       if (entry.get('interval') !== '0' && !isFailureEntry(entry) && !this.cancelled.has(entry))
         this.forgotten.set(entryId, entry.get('transition-key'));
     this.resources.delete(resource);
-    if (isStopped) this.promoted.delete(resource);
+    if (history?.parameters && answer && !isStopped(history, resource))
+      this.erased.set(resource, { agent: history.agent, parameters: history.parameters });
+    if (isConfirmed) for (const known of [this.promoted, this.erased]) known.delete(resource);
     this.emit({
       kind: 'forget',
       resource,
       node: this.kind === 'cluster' ? undefined : name,
-      ...(isStopped && { isStopped }),
+      ...(isConfirmed && { isStopped: true }),
     });
     this.emit({ kind: 'erase', xpath: historyPath(name, resource), ...(answer && { answer }) });
   }

@@ -19,7 +19,7 @@ import type { Cancellation, OperationEffect, OperationEvent } from './effects.js
 import type { OperationResult } from './entry.js';
 import { FailedStartStops } from './failed-start-stops.js';
 import { AgentMetadata, agentName, type Ordered } from './metadata.js';
-import { changesState, NodeHistory, type NodeKind } from './node-history.js';
+import { changesState, type Definition, NodeHistory, type NodeKind } from './node-history.js';
 import { confirms, keepsFailure, RedefinedProbes, reprobeIn } from './reprobes.js';
 import { logResult } from './result-log.js';
 
@@ -258,19 +258,30 @@ export class NodeOperations {
     this.effects.push({ kind: 'answer', answer: { key: '', exitStatus: Exit.ok, queued: { key, waitMs } } });
   }
 
-  /** The probe that follows a blind one first gets the same definition, so that its digests show a restart that is due. */
-  private afterRepetition(request: ResourceAction, { agent, parameters: former }: ResourceAction): ResourceAction {
-    const parameters = withParametersOf(former, request.parameters);
-    if (agentName(agent) === agentName(request.agent) && haveSameValues(parameters, request.parameters)) return request;
-    this.redefinedProbes.begin(request);
-    return { ...request, agent, parameters };
+  /**
+   * The probe that follows a blind one first gets the same definition, so that its digests show a restart that is due.
+   * After any other erasure, the former definition comes second: a changed parameter may identify the instance.
+   */
+  private firstProbe(
+    request: ResourceAction,
+    blind: Definition | undefined,
+    erased: Definition | undefined,
+  ): ResourceAction {
+    const { agent, parameters: known } = blind ?? erased ?? request;
+    const former = { ...request, agent, parameters: withParametersOf(known, request.parameters) };
+    if (agentName(agent) === agentName(request.agent) && haveSameValues(former.parameters, request.parameters))
+      return request;
+    if (blind) this.redefinedProbes.begin(request);
+    else this.redefinedProbes.beginAfterRefresh(former);
+    return blind ? former : request;
   }
 
   /** After a failed start, a stop first gets the parameters of that start. */
   private firstAttempt(request: ResourceAction): ResourceAction {
     const repetition = this.repetitions.get(request.resource);
     this.repetitions.delete(request.resource);
-    if (repetition && isProbe(request.action, request.interval)) return this.afterRepetition(request, repetition);
+    const erased = this.history.takeErased(request.resource);
+    if (isProbe(request.action, request.interval)) return this.firstProbe(request, repetition, erased);
     const failed = request.action === 'stop' && this.history.get(request.resource)?.failedStart;
     if (!failed) return request;
     const parameters = withParametersOf(failed, request.parameters);
@@ -336,7 +347,7 @@ export class NodeOperations {
     }
     const { resource, action, userData: key, timeout: waitMs } = next.execute;
     const cause = isRedefined
-      ? 'it was not found with its former parameters'
+      ? 'its parameters have changed, and the first probe has not found it'
       : 'its stop has failed with the parameters of its failed start';
     const text =
       action === 'stop'

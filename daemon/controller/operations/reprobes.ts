@@ -27,21 +27,31 @@ export function keepsFailure(
 }
 
 interface Attempt {
-  readonly configured: ResourceAction;
-  /** Of the probe with the former definition. */
+  /** The probe that follows if the first does not find the resource. */
+  readonly second: ResourceAction;
+  /** Its result counts only if it finds the resource. */
+  readonly isSearch: boolean;
   readonly first?: ActionResult;
 }
 
 /**
  * A resource whose restart is due is probed with the agent and parameters that have started it. If that does not find
- * it, an operator may have restarted it, so it is probed with the configured ones.
+ * it, an operator may have restarted it, so it is probed with the configured ones. After a refresh, which adopts the
+ * configured ones, the order is reversed.
  */
 export class RedefinedProbes {
   /** By the transition key, which both probes share. */
   private readonly attempts = new Map<string, Attempt>();
 
   begin(configured: ResourceAction): void {
-    this.attempts.set(configured.userData, { configured });
+    // The new digests must replace the recorded ones, even if the role is the same.
+    const reprobe = JSON.stringify({ ...reprobeIn(configured), mustReplace: true });
+    const second = { ...configured, parameters: { ...configured.parameters, [`CRM_meta_${REPROBE}`]: reprobe } };
+    this.attempts.set(configured.userData, { second, isSearch: false });
+  }
+
+  beginAfterRefresh(former: ResourceAction): void {
+    this.attempts.set(former.userData, { second: former, isSearch: true });
   }
 
   has({ userData }: ResourceAction): boolean {
@@ -53,14 +63,12 @@ export class RedefinedProbes {
     const attempt = this.attempts.get(request.userData);
     if (!attempt) return { result };
     this.attempts.delete(request.userData);
-    const { configured, first } = attempt;
+    const { second, isSearch, first } = attempt;
     if (status === 'notConnected' || status === 'cancelled' || (!first && findsActive(result))) return { result };
     if (!first) {
-      this.attempts.set(request.userData, { configured, first: result });
-      // The new digests must replace the recorded ones, even if the role is the same.
-      const reprobe = JSON.stringify({ ...reprobeIn(configured), mustReplace: true });
-      return { execute: { ...configured, parameters: { ...configured.parameters, [`CRM_meta_${REPROBE}`]: reprobe } } };
+      this.attempts.set(request.userData, { ...attempt, first: result });
+      return { execute: second };
     }
-    return { result: findsActive(result) || findsStopped(first) ? result : first };
+    return { result: findsActive(result) || (!isSearch && findsStopped(first)) ? result : first };
   }
 }

@@ -20,8 +20,9 @@ function actionOf(task: string, port: string, reprobe?: Partial<Reprobe>): Graph
 /**
  * Starts db on port 1, and probes it once it is configured for port 2.
  * @param exits the agent's answer to a probe, by port
+ * @param earlier actions that precede an ordinary probe
  */
-function probeRedefined(exits: Readonly<Record<string, number>>) {
+function probeRedefined(exits: Readonly<Record<string, number>>, earlier?: readonly string[]) {
   const operations = new NodeOperations(NODE, 'cluster', () => 0);
   let call = 0;
   const run = (action: GraphAction): void => {
@@ -31,7 +32,7 @@ function probeRedefined(exits: Readonly<Record<string, number>>) {
         effects.push(...operations.step({ kind: 'described', agent: effect.agent, metadata: undefined }));
       if (effect.kind !== 'execute') continue;
       const request = effect.action;
-      const exitStatus = request.action === 'start' ? 0 : (exits[request.parameters['port'] ?? ''] ?? 7);
+      const exitStatus = request.action !== 'monitor' ? 0 : (exits[request.parameters['port'] ?? ''] ?? 7);
       const times = { ranAt: 0, changedAt: 0, executionTime: 0, queueTime: 0 };
       const result = {
         request,
@@ -46,7 +47,8 @@ function probeRedefined(exits: Readonly<Record<string, number>>) {
     }
   };
   run(actionOf('start', '1'));
-  run(actionOf('monitor', '2', { recorded: 0, isRedefined: true }));
+  for (const task of earlier ?? []) run(actionOf(task, '2'));
+  run(actionOf('monitor', '2', earlier ? undefined : { recorded: 0, isRedefined: true }));
   const history = operations.history.get('db');
   const last = history?.entries.get('db_last_0');
   const port = ['1', '2'].find((each) => parameterDigest(new Map([['port', each]])) === last?.get('op-digest'));
@@ -60,6 +62,16 @@ t.test('a resource whose restart is due is probed with the parameters that start
   t.equal(probeRedefined({ 1: 6, 2: 0 }), 'monitor 0, digest 2, stop 2', 'the former parameters no longer work');
   t.equal(probeRedefined({}), 'monitor 7, digest 2, stop 2', 'stopped by hand');
   t.equal(probeRedefined({ 1: 1 }), 'monitor 1, digest 1, stop 1', 'failed');
+});
+
+t.test('a refresh does not lose an instance that runs with its former parameters', async (t) => {
+  const refreshed = (exits: Record<string, number>) => probeRedefined(exits, ['delete']);
+  t.equal(refreshed({ 1: 0 }), 'monitor 0, digest 1, stop 1', 'only they find it');
+  t.equal(probeRedefined({ 1: 0 }, ['delete', 'delete']), 'monitor 0, digest 1, stop 1', 'after two refreshes');
+  t.equal(refreshed({ 1: 0, 2: 0 }), 'monitor 0, digest 2, stop 2', 'the new ones find it, so it is not restarted');
+  t.equal(refreshed({}), 'monitor 7, digest 2, stop 2', 'stopped by hand');
+  t.equal(refreshed({ 1: 6 }), 'monitor 7, digest 2, stop 2', 'the former parameters no longer work');
+  t.equal(probeRedefined({ 1: 0 }, ['stop', 'delete']), 'monitor 7, digest 2, stop 2', 'the cluster has stopped it');
 });
 
 t.test(
