@@ -52,3 +52,6 @@ export interface ResourceChange {
 
 export type Verb =
   'Start' | 'Stop' | 'Move' | 'Migrate' | 'Restart' | 'Recover' | 'Reload' | 'Promote' | 'Demote' | 'Re-promote';
+
+/** Matches the task of a node's change that is a fencing, and not an unfencing. */
+export const FENCING_TASK = /^Fence \((?!on\))/;

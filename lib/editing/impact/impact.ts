@@ -1,3 +1,4 @@
+import { FENCING_TASK } from '../../../cib/cluster/model/graph.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { formatDate } from '../../../cib/time/format.js';
 import { formatInterval } from '../../../cib/time/interval.js';
@@ -221,7 +222,7 @@ const OUTCOMES: readonly (readonly [outcome: string, actions: RegExp])[] = [
   ['reloaded', /^Reload/],
   ['promoted', /^(?:Promote|Re-promote)/],
   ['demoted', /^Demote/],
-  ['fenced', /^Fence \((?!on\))/],
+  ['fenced', FENCING_TASK],
 ];
 
 /** @param countsServices instead of actions */

@@ -2,7 +2,7 @@
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Verb } from '../../../cib/cluster/model/graph.js';
+import { FENCING_TASK, type Verb } from '../../../cib/cluster/model/graph.js';
 import type { Subject } from './subject.js';
 
 const COSTS: Readonly<Partial<Record<Verb, string>>> = {
@@ -18,7 +18,7 @@ export function costOf(subject: Subject, before: Cluster, after: Cluster): strin
   const own = new Set(subject.primitives.map(({ id }) => withoutInstance(id)));
   const interruptions = ({ changes }: Cluster): string[] =>
     changes.flatMap((each) => {
-      if (each.kind === 'node') return /^Fence \((?!on\))/.test(each.task) ? `${each.node} would be fenced` : [];
+      if (each.kind === 'node') return FENCING_TASK.test(each.task) ? `${each.node} would be fenced` : [];
       const { change, origin, destination, blocked } = each;
       const resource = withoutInstance(each.resource);
       if (blocked || own.has(resource) || !COSTS[change]) return [];

@@ -12,6 +12,7 @@ const FROM_GROUP = [
 const CASES = [
   ...FROM_GROUP.map((line) => ['group g a b', line] as const),
   ['clone k b', 'pcs resource unclone b'] as const,
+  ['group g a b', 'pcs resource group add h b'] as const,
 ];
 
 for (const [container, line] of CASES)
@@ -24,7 +25,7 @@ for (const [container, line] of CASES)
       t.match((await cluster.run('crm configure show b')).output, setting);
     });
 
-for (const [container, line] of CASES.filter(([, each]) => !each.endsWith('g remove b') && !each.includes('remove g')))
+for (const [container, line] of CASES.filter(([, each]) => !/g remove b|remove g|add h/.test(each)))
   t.test(`${line} keeps the order of a tag`, async (t) => {
     const tag = `tag all: ${container.split(' ')[1]}`;
     const { cluster } = await deployed(t, [...RESOURCES, container, tag, 'order first Mandatory: c all']);

@@ -1,5 +1,6 @@
-import { resourcesIn } from '../../../cib/view/view.js';
+import { resourcesIn, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { keepSuspensions } from '../../../lib/editing/edits.js';
 import { type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import { CommandLineError, Refused } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';
@@ -34,6 +35,8 @@ const add: PcsCommand = {
       checkMembers(reports, group, resources, place);
       reports.check();
       checkEmptiedGroups(reports, editor.cib, new Set(resources));
+      for (const resource of resources.filter(({ parent }) => parent?.name === 'group' && parent !== group))
+        for (const text of keepSuspensions(editor, resource, resourceView(resource).top.element)) reports.info(text);
       moveIntoGroup(group, resources, place);
       return [id];
     });

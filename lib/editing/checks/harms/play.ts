@@ -1,5 +1,7 @@
 /** What the cluster does with a CIB if every action succeeds. */
+
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
+import { FENCING_TASK } from '../../../../cib/cluster/model/graph.js';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { USUAL_AGENTS } from '../../../prediction/engine/agent-model.js';
@@ -22,7 +24,7 @@ export function play(cib: Element, now: number, isSingle: boolean): Play {
   const { transitions, status } = reactionTo(first, { agents: USUAL_AGENTS, isSingle });
   const fencings = new Map<string, string | undefined>();
   for (const change of [first, ...transitions.map(({ cluster }) => cluster)].flatMap(({ changes }) => changes))
-    if (change.kind === 'node' && /^Fence \((?!on\))/.test(change.task)) fencings.set(change.node ?? '', change.reason);
+    if (change.kind === 'node' && FENCING_TASK.test(change.task)) fencings.set(change.node ?? '', change.reason);
   let end: Cluster | undefined;
   return {
     first,

@@ -45,7 +45,7 @@ export async function playedHarms(
 ): Promise<CheckFinding[]> {
   const record = memoized((cib: Element) => recordOf(cib, now));
   const stranded = strandedIn(record(before));
-  const erased = erasedBy(record(before), () => record(written));
+  const erased = erasedBy(stranded, record(before), () => record(written));
   if (erased.length > 0) return secondCopies(erased, (ids) => `this would erase the record that ${ids} may still run`);
   const dropped = stranded.filter(({ place }) => !isPresent(place) && !mayBeUp(place, record(after)));
   if (dropped.length > 0) return secondCopies(dropped, endOfProtection);
@@ -69,8 +69,8 @@ export async function playedHarms(
 const endOfProtection = (ids: string): string => `this would end the protection of ${ids}, which may still run`;
 
 /** The cluster forgets a remote node with its connection, and does not stop what is unmanaged there. */
-function erasedBy(before: Cluster, after: () => Cluster): Instance[] {
-  const absent = strandedIn(before).filter(({ place }) => !isPresent(place));
+function erasedBy(stranded: readonly Instance[], before: Cluster, after: () => Cluster): Instance[] {
+  const absent = stranded.filter(({ place }) => !isPresent(place));
   const unmanaged = instancesOf(before).filter(({ place, primitive }) => place.kind === 'remote' && !primitive.managed);
   const isKnown = ({ place }: Instance): boolean =>
     place.kind !== 'remote' || place.remote?.removed || findNode(after(), place.name)?.remote?.removed === false;
