@@ -42,6 +42,7 @@ class EmptyResource implements ResourceBase {
   failed: ResourceBase['failed'] = false;
   failureIgnored: ResourceBase['failureIgnored'] = false;
   removed: ResourceBase['removed'] = false;
+  leaving: ResourceBase['leaving'] = false;
   removedContained: ResourceBase['removedContained'] = false;
   startPending: ResourceBase['startPending'] = false;
   mayBePromoted: ResourceBase['mayBePromoted'] = false;

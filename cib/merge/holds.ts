@@ -52,8 +52,11 @@ export const isAddedLeftover = (pair: Element): boolean =>
 
 export const isTemporary = (pair: Element): boolean => isHeld(pair) || isLeftover(pair);
 
-/** Why a command holds resources. A `cycle` is a restart in place. After a `bounce`, they are placed anew. */
-export type HoldPurpose = 'cycle' | 'bounce' | 'removal';
+/**
+ * Why a command holds resources. A `cycle` is a restart in place. After a `bounce`, they are placed anew. A
+ * `removal` stops their dependants too, and a `deletion` does not.
+ */
+export type HoldPurpose = 'cycle' | 'bounce' | 'removal' | 'deletion';
 
 /** The `restart` of 0.8.0 is none: it may have kept its resource stopped for months. */
 export const isOfRestart = (pair: Element): boolean => isHeld(pair) && /^(?:cycle|bounce)-/.test(tokenOf(pair) ?? '');
@@ -61,7 +64,11 @@ export const isOfRestart = (pair: Element): boolean => isHeld(pair) && /^(?:cycl
 /** Whether the resources that stop for this hold keep their places. */
 export const keepsPlaces = (pair: Element): boolean => isHeld(pair) && tokenOf(pair)?.startsWith('bounce-') === false;
 
-export const isRemovalHold = (pair: Element): boolean => isHeld(pair) && tokenOf(pair)?.startsWith('removal-') === true;
+export const isRemovalHold = (pair: Element): boolean =>
+  isHeld(pair) && /^(?:removal|deletion)-/.test(tokenOf(pair) ?? '');
+
+export const isDeletionHold = (pair: Element): boolean =>
+  isHeld(pair) && tokenOf(pair)?.startsWith('deletion-') === true;
 
 function isLegacyHold(pair: Element): boolean {
   const set = pair.parent;

@@ -1,6 +1,6 @@
 /**
  * The scheduler (Pacemaker's `pcmk__schedule_actions`) calculates a transition from a CIB and a time.
- * Each line of `decide` is a pass, which stores its results in the cluster
+ * Each line of `calculateActions` and `decide` is a pass, which stores its results in the cluster
  * for the later passes.
  */
 
@@ -21,7 +21,7 @@ import { movesOn } from './assignment/assign.js';
 import { assignResources, colocateParts } from './assignment/assignment.js';
 import { applyNodeCriteria } from './assignment/criteria.js';
 import { applyNodeHealth } from './assignment/health.js';
-import { NO_CORRECTIONS, readDestinations } from './assignment/kept.js';
+import { type Corrections, NO_CORRECTIONS, readDestinations } from './assignment/kept.js';
 import { unpackConstraints } from './constraints/constraints.js';
 import { awaitDateSpecs } from './date-specs.js';
 import { dependantsToKeep } from './graph/blind-bases.js';
@@ -33,6 +33,7 @@ import { withoutWaiting } from './graph/in-flight.js';
 import { endOwedRestarts, requireOwedRestarts } from './graph/owed-restarts.js';
 import { delaysPromotion } from './kinds/clone/promote.js';
 import { attachKinds } from './kinds/kinds.js';
+import { detachLeaving, keepFormerOrder, markLeaving } from './leaving.js';
 import { applyOrderings } from './orderings/apply.js';
 import { orderParts } from './orderings/order.js';
 import { orderRemoteActions } from './orderings/remote.js';
@@ -64,14 +65,42 @@ export function decide(
   for (const id of stopping) (cluster.resourcesById.get(id) as Resource).migratable = false;
   const unmanaged = frozen.map((id) => cluster.resourcesById.get(id) as Resource);
   for (const resource of unmanaged) resource.managed = false;
+  const isWhole = !run.validateOnly && !run.locationOnly;
+  const former = isWhole && markLeaving(cluster) ? calculateActions(unpack(cluster.cib, run), corrections) : undefined;
+  const reattach = former && detachLeaving(cluster);
+  calculateActions(cluster, corrections, former);
+  if (!isWhole) return cluster;
+  awaitOrphans(cluster);
+  cluster.changes = listChanges(cluster);
+  const whole = makeGraph(cluster);
+  const kept = dependantsToKeep(cluster, whole);
+  if (kept.length > 0) return decide(unpack(cluster.cib, run), stopping, corrections, [...frozen, ...kept]);
+  const { graph, stranded } = withoutWaiting(cluster, whole);
+  if (stranded.length > 0)
+    return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)], corrections, frozen);
+  const { destinations, corrected } = decideDestinations(cluster, graph, corrections);
+  if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected, frozen);
+  for (const resource of unmanaged) resource.managed = true;
+  reattach?.();
+  cluster.graph = { ...graph, destinations, reprobes: decideReprobes(cluster) };
+  awaitDateSpecs(cluster);
+  // Expected results start no transition, so request one.
+  const actions = graph.synapses.map(({ action }) => action);
+  const fences = actions.some(({ task, pseudo }) => task === 'stonith' && !pseudo);
+  if (actions.some((action) => needsSequel(action, fences))) recheckBy(cluster, epoch(cluster) + 1);
+  return cluster;
+}
+
+/** @param former as it is scheduled if no resource is leaving */
+function calculateActions(cluster: Cluster, corrections: Corrections, former?: Cluster): Cluster {
   attachKinds(cluster);
   createRequiredActions(cluster);
   applyNodeHealth(cluster);
   unpackConstraints(cluster);
-  if (run.validateOnly) return cluster;
+  if (cluster.run.validateOnly) return cluster;
   passOverFencedRemotes(cluster);
   applyNodeCriteria(cluster);
-  if (run.locationOnly) return cluster;
+  if (cluster.run.locationOnly) return cluster;
   readDestinations(cluster, corrections);
   colocateParts(cluster);
   orderParts(cluster);
@@ -84,24 +113,8 @@ export function decide(
   // Precedes node actions, because a lost connection may require fencing.
   orderRemoteActions(cluster);
   scheduleNodeActions(cluster);
+  if (former) keepFormerOrder(cluster, former);
   applyOrderings(cluster);
-  awaitOrphans(cluster);
-  cluster.changes = listChanges(cluster);
-  const whole = makeGraph(cluster);
-  const kept = dependantsToKeep(cluster, whole);
-  if (kept.length > 0) return decide(unpack(cluster.cib, run), stopping, corrections, [...frozen, ...kept]);
-  const { graph, stranded } = withoutWaiting(cluster, whole);
-  if (stranded.length > 0)
-    return decide(unpack(cluster.cib, run), [...stopping, ...stranded.map(({ id }) => id)], corrections, frozen);
-  const { destinations, corrected } = decideDestinations(cluster, graph, corrections);
-  if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected, frozen);
-  for (const resource of unmanaged) resource.managed = true;
-  cluster.graph = { ...graph, destinations, reprobes: decideReprobes(cluster) };
-  awaitDateSpecs(cluster);
-  // Expected results start no transition, so request one.
-  const actions = graph.synapses.map(({ action }) => action);
-  const fences = actions.some(({ task, pseudo }) => task === 'stonith' && !pseudo);
-  if (actions.some((action) => needsSequel(action, fences))) recheckBy(cluster, epoch(cluster) + 1);
   return cluster;
 }
 

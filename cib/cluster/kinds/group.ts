@@ -4,7 +4,7 @@ import type { Group } from '../model/resource.js';
 import type { KindReader } from './kind.js';
 
 export const groupReader: KindReader<Group> = {
-  create: (base) => Object.assign(base, { kind: 'group', ordered: true, colocated: true } as const),
+  create: (base) => Object.assign(base, { kind: 'group', ordered: true, colocated: true, detached: [] } as const),
 
   unpack(group, build) {
     group.ordered = legacyFlag(group, 'ordered');

@@ -61,6 +61,8 @@ export interface ResourceBase {
   failureIgnored: boolean;
   /** Active, but no longer configured. */
   removed: boolean;
+  /** It stops for its deletion, so nothing depends on it any more. Set by the scheduler. */
+  leaving: boolean;
   /** Removed, and had a container. */
   removedContained: boolean;
   startPending: boolean;
@@ -136,6 +138,8 @@ export interface Group extends ResourceBase {
   ordered: boolean;
   /** Members run together. */
   colocated: boolean;
+  /** Its leaving members, while the scheduler has taken them out of `children`. */
+  detached: readonly Resource[];
 }
 
 export interface Clone extends ResourceBase {

@@ -60,7 +60,7 @@ export class Hold {
 
   constructor(
     private readonly client: CibClient,
-    private readonly purpose: HoldPurpose,
+    public purpose: HoldPurpose,
     private readonly method: HoldMethod = BY_TARGET_ROLE,
   ) {
     this.leases = new Leaseholder(client);
@@ -99,7 +99,8 @@ export class Hold {
   private outcomeText(wasReleased: boolean): string {
     const ids = this.resources.join(', ');
     const reverted = `the temporary stop of ${ids} is reverted`;
-    if (this.purpose === 'removal') return `nothing was deleted or renamed, and ${reverted}`;
+    if (this.purpose === 'removal' || this.purpose === 'deletion')
+      return `nothing was deleted or renamed, and ${reverted}`;
     return wasReleased ? `the cluster goes on to start ${ids}` : `the restart is abandoned, and ${reverted}`;
   }
 

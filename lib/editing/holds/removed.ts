@@ -44,6 +44,9 @@ export async function busyResources(ids: readonly string[], cib: Element, now: n
   return cluster?.dc ? busyAmong(cluster, ids) : [];
 }
 
+export const awaitsFencing = async (cib: Element, now: number): Promise<boolean> =>
+  (await unpacked(cib, now))?.nodes.some(({ unclean, kind }) => unclean && kind !== 'guest') === true;
+
 async function unpacked(cib: Element, now: number, read: typeof unpack = unpack): Promise<Cluster | undefined> {
   // The part of the CIB that an ACL user sees may not describe a cluster.
   return upgradeConfigured(cib)

@@ -72,16 +72,11 @@ async function orderedStop(edits: Edits, at: number): Promise<OrderedStop | unde
   const removed = edits.stops === 'none' ? [] : removedIds(edits);
   if (removed.length === 0) return undefined;
   const after = edits.stops === 'all' ? undefined : edits.cib;
-  const running = await (await import('../holds/removed.js')).resourcesToStop(removed, edits.base, after, at);
-  if (running.length === 0) return undefined;
-  const { NO_LINKS, sparingCopy, sparingStop } = await import('../holds/sparing.js');
-  const stop =
-    edits.stops === 'sparing'
-      ? await sparingStop(running, edits.base, edits.cib, at)
-      : { ids: running, links: NO_LINKS };
-  const { ids } = stop;
+  const ids = await (await import('../holds/removed.js')).resourcesToStop(removed, edits.base, after, at);
   if (ids.length === 0) return undefined;
-  return { ids, cib: sparingCopy(edits.base, stop), cause: `${ids.join(', ')} must stop before the change` };
+  const { stopBefore } = await import('../holds/stop.js');
+  const { cib } = await stopBefore(ids, edits.base, edits.cib, edits.stops === 'sparing', at);
+  return { ids, cib, cause: `${ids.join(', ')} must stop before the change` };
 }
 
 export const isSameVersion = (a: Version, b: Version): boolean =>

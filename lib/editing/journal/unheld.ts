@@ -5,8 +5,8 @@ import type { JournalEntry } from '../../clients/cib/client.js';
 import { type Journal, patched, versionsAround } from './past.js';
 
 /**
- * Like `versionsAround`, but `before` lacks the holds that the change ended. The hold of a removal may also have
- * dropped constraints and reordered groups, so its whole write is reverted.
+ * Like `versionsAround`, but `before` lacks the holds that the change ended. In a journal of 0.9.0, the hold of a
+ * removal may also have dropped constraints and reordered groups, so its whole write is reverted.
  */
 export function unheldVersionsAround(journal: Journal, entry: JournalEntry): Record<'before' | 'after', Element> {
   const { before, after } = versionsAround(journal, entry);

@@ -10,7 +10,6 @@ import { mayBeOutdated } from '../../clients/cib/retry.js';
 import type { Waiter } from '../../waiting/wait.js';
 import { holdersIn } from '../holds/held.js';
 import { Hold } from '../holds/hold.js';
-import { cuttingLinks, type Links, NO_LINKS, sparingCopy, sparingStop } from '../holds/sparing.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
 
@@ -23,7 +22,7 @@ export interface RemovalPolicy {
   readonly lacksForce?: boolean;
   /** Stop the removed resources even with `stop-removed-resources=false`. */
   readonly leavesNoOrphan?: boolean;
-  /** Interrupt no resource that remains. A removed one that cannot stop without that is left to stop as an orphan. */
+  /** Interrupt no resource that remains, unless the change itself does. */
   readonly sparesRemaining?: boolean;
   stopping?(ids: readonly string[]): void;
 }
@@ -58,7 +57,6 @@ export class OrderedRemoval {
   private readonly hold: Hold;
   /** Resources that did not stop, and are removed by force. */
   private readonly abandoned = new Set<string>();
-  private links: Links = NO_LINKS;
   /** The edits without the holds that the removal takes over. */
   readonly edits: Edits;
 
@@ -67,11 +65,7 @@ export class OrderedRemoval {
     private readonly original: Edits,
     private readonly policy: RemovalPolicy,
   ) {
-    this.hold = new Hold(
-      policy.force ? forced(client) : client,
-      'removal',
-      cuttingLinks(() => this.links),
-    );
+    this.hold = new Hold(policy.force ? forced(client) : client, 'removal');
     const base = this.unheld(original.base);
     const { renames, purpose, shadow } = original;
     this.edits =
@@ -118,33 +112,32 @@ export class OrderedRemoval {
     const found = await planStops(client, edits, policy);
     if (!found) return false;
     this.checkHold(found.cib);
-    const wanted = found.ids.filter((id) => !this.abandoned.has(id));
-    if (wanted.length === 0) return false;
+    const ids = found.ids.filter((id) => !this.abandoned.has(id));
+    if (ids.length === 0) return false;
     await dryRun().catch((error: unknown) => {
       if (!mayBeOutdated(error)) throw error;
     });
-    const ids = await this.spare(wanted, found.cib, edits.cib);
-    if (ids.length === 0) return false;
-    const [{ busyAmong, sentActionsWatch }, { foresee }, { waitForIdle }, { activeNodes }] = await Promise.all([
-      import('../../waiting/pending.js'),
-      import('../holds/foresee.js'),
-      import('../../waiting/wait.js'),
-      import('../../services/presence.js'),
-    ]);
+    const [{ busyAmong, sentActionsWatch }, { foresee }, { waitForIdle }, { activeNodes }, { stopBefore }] =
+      await Promise.all([
+        import('../../waiting/pending.js'),
+        import('../holds/foresee.js'),
+        import('../../waiting/wait.js'),
+        import('../../services/presence.js'),
+        import('../holds/stop.js'),
+      ]);
     const activeIn = (cluster: Cluster): string[] => ids.filter((id) => activeNodes(cluster, id).length > 0);
     const notStoppedIn = (cluster: Cluster): string[] => [
       ...new Set([...activeIn(cluster), ...busyAmong(cluster, ids)]),
     ];
-    const { cluster: foreseen } = await foresee(
-      client,
-      sparingCopy(found.cib, { ids, links: this.links }),
-      policy.waiter.now().getTime(),
-    );
+    const at = policy.waiter.now().getTime();
+    const stop = await stopBefore(ids, found.cib, edits.cib, policy.sparesRemaining === true, at);
+    const { cluster: foreseen } = await foresee(client, stop.cib, at);
     this.throwUnlessForced(activeIn(foreseen), 'cannot stop, because a dependant is blocked');
     if (isPlan || client.backend === 'preview') return false;
     policy.stopping?.(ids);
+    hold.purpose = stop.purpose;
     // If the cluster was busy or the epoch changed, a start that only the DC knows of may be in flight.
-    const wasSteady = (await hold.apply(ids)) === found.epoch && !found.isBusy;
+    const wasSteady = (await hold.apply(stop.held)) === found.epoch && !found.isBusy;
     const showsSentActions = sentActionsWatch();
     const orUntil = (now: Cluster): boolean =>
       hold.isReleased ||
@@ -159,22 +152,6 @@ export class OrderedRemoval {
     this.throwUnlessForced(left, 'did not stop');
     for (const id of left) this.abandoned.add(id);
     return true;
-  }
-
-  /** @returns the resources that the policy lets stop first */
-  private async spare(ids: readonly string[], before: Element, after: Element): Promise<readonly string[]> {
-    const { sparesRemaining, waiter } = this.policy;
-    if (!sparesRemaining) return ids;
-    const stop = await sparingStop(ids, before, after, waiter.now().getTime());
-    // The links of an earlier stop are cut still, and only they are put back.
-    if (this.hold.resources.length === 0) this.links = stop.links;
-    const orphans = ids.filter((id) => !stop.ids.includes(id));
-    for (const id of orphans) this.abandoned.add(id);
-    if (orphans.length > 1)
-      waiter.warn?.(
-        `warning: ${orphans.join(', ')} will stop in no order, because resources that remain depend on them\n`,
-      );
-    return stop.ids;
   }
 
   private checkHold(cib: Element | undefined): void {

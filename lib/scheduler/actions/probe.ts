@@ -16,11 +16,13 @@ import { orderAfterUnfencing } from './unfence.js';
 
 /** Schedules probes wherever a resource's state is unknown. */
 export function scheduleProbes(cluster: Cluster): void {
+  // A detached member is probed with its group.
+  const tops = cluster.resources.filter(({ parent }) => !parent);
   for (const node of cluster.nodes) {
     if (!node.online) {
       if (isLostRemoteNode(node) || wasLostBeforeProbes(cluster, node))
         fenceUnreachable(node, cluster, 'the connection is unrecoverable');
-    } else if (!node.unclean && node.probesAllowed) probeAll(cluster.resources, node);
+    } else if (!node.unclean && node.probesAllowed) probeAll(tops, node);
   }
 }
 

@@ -30,8 +30,7 @@ import {
   type Unmanaged,
 } from '../../../cib/document/reprobes.js';
 import { addTo } from '../../../cib/order/lists.js';
-import { clusterOptions } from '../../../cib/view/view.js';
-import { PREVIOUS_DC_BUILD } from '../../os/previous-release.js';
+import { hasCurrentDc } from '../current-dc.js';
 
 interface Reprobes {
   readonly round: number;
@@ -48,11 +47,6 @@ interface Reprobes {
 const known = new WeakMap<Cluster, Reprobes>();
 
 const pairKey = ({ resource = '', node = '' }: Unmanaged): string => `${resource} ${node}`;
-
-/** Whether the cluster's DC probes what becomes managed again. */
-export const probesWhenManaged = ({ safeguards, run, cib }: Cluster): boolean =>
-  (safeguards || run.recordsDestinations === true) &&
-  !clusterOptions(cib).usual('dc-version')?.endsWith(PREVIOUS_DC_BUILD);
 
 function unmanagedIn(cluster: Cluster, primitives: readonly Resource[]): Map<string, Unmanaged> {
   const lacksDevice = cluster.options.fencingEnabled && !cluster.haveFencing;
@@ -85,7 +79,7 @@ export function findReprobes(cluster: Cluster): void {
   const primitives = primitivesOf(cluster).filter(canChangeByHand);
   const unmanaged = unmanagedIn(cluster, primitives);
   const record = reprobeRecordOf(cluster);
-  if ((record === NO_REPROBES && unmanaged.size === 0) || !probesWhenManaged(cluster)) return;
+  if ((record === NO_REPROBES && unmanaged.size === 0) || !hasCurrentDc(cluster)) return;
   const released = record.unmanaged.filter((each) => !unmanaged.has(pairKey(each)));
   const resources = new Set(released.map(({ resource }) => resource));
   const nodes = new Set(released.flatMap(({ resource, node }) => (resource ? [] : node)));

@@ -5,7 +5,7 @@ import { booleanValue } from '../../../cib/options/boolean.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type ColocationRule, colocate, colocateMembers, colocateSets, hasInfluence } from './colocation-sets.js';
 import { constrained } from './lookup.js';
-import { expandTags, setsOf } from './sets.js';
+import { expandTags, remainingSetsOf, setsOf } from './sets.js';
 
 /** Unpacks an `rsc_colocation` between two resources or between resource sets. */
 export function unpackColocation(cluster: Cluster, constraint: Element): void {
@@ -31,7 +31,7 @@ export function unpackColocation(cluster: Cluster, constraint: Element): void {
   }
   const rule = { cluster, id, score, influence: expanded.get('influence') };
   let last: Element | undefined;
-  for (const set of setsOf(cluster, expanded)) {
+  for (const set of (score < 0 ? setsOf : remainingSetsOf)(cluster, expanded)) {
     if (!set) return;
     if (!set.id) {
       configError(cluster, 'pcmk__unpack_colocation', 'Ignoring resource_set without id', {
@@ -43,7 +43,7 @@ export function unpackColocation(cluster: Cluster, constraint: Element): void {
     if (last) colocateSets(rule, last, set);
     last = set;
   }
-  if (!last) unpackPair(rule, constraint);
+  if (!expanded.child('resource_set')) unpackPair(rule, constraint);
 }
 
 function unpackPair(rule: ColocationRule, constraint: Element): void {
@@ -56,6 +56,7 @@ function unpackPair(rule: ColocationRule, constraint: Element): void {
     configError(cluster, 'unpack_simple_colocation', text, { code: 'constraint-ignored', word: missing });
     return;
   }
+  if (rule.score > 0 && (dependent.leaving || primary.leaving)) return;
   if (booleanValue(constraint.get('symmetrical')) === true) {
     const text = "The colocation constraint 'symmetrical' attribute has been removed";
     configWarning(cluster, 'unpack_simple_colocation', text, { code: 'setting-ignored', word: 'symmetrical' });

@@ -11,7 +11,7 @@ import { addOrdering, orderResourceActions } from '../orderings/order.js';
 import { constrained } from './lookup.js';
 import { inverseOf, type OrderKind, orderFlags, orderKind, symmetryOf } from './order-kind.js';
 import { orderMembers, orderSets } from './order-sets.js';
-import { expandTags, setsOf } from './sets.js';
+import { expandTags, remainingSetsOf } from './sets.js';
 
 /** Unpacks an `rsc_order` between two resources or between resource sets. */
 export function unpackOrder(cluster: Cluster, constraint: Element): void {
@@ -32,7 +32,7 @@ function addOrderings(cluster: Cluster, constraint: Element): void {
   const parent = { kind, symmetrical: constraint.get('symmetrical') };
   const id = constraint.id ?? '';
   let last: Element | undefined;
-  for (const set of setsOf(cluster, expanded)) {
+  for (const set of remainingSetsOf(cluster, expanded)) {
     if (!set || !orderMembers(cluster, set, parent)) return;
     if (last) {
       if (!orderSets(cluster, id, last, set, kind, symmetry)) return;
@@ -40,13 +40,13 @@ function addOrderings(cluster: Cluster, constraint: Element): void {
     }
     last = set;
   }
-  if (!last) unpackPair(cluster, constraint, kind);
+  if (!expanded.child('resource_set')) unpackPair(cluster, constraint, kind);
 }
 
 function unpackPair(cluster: Cluster, constraint: Element, kind: OrderKind): void {
   const first = orderedResource(cluster, constraint, 'first');
   const then = first && orderedResource(cluster, constraint, 'then');
-  if (!first || !then) return;
+  if (!first || !then || first.leaving || then.leaving) return;
   const firstAction = constraint.get('first-action') ?? 'start';
   const thenAction = constraint.get('then-action') ?? firstAction;
   const symmetry = symmetryOf(cluster, constraint, { kind });

@@ -3,7 +3,7 @@ import { configError } from '../../../cib/cluster/log.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { resolveReference } from '../../../cib/rules/reference.js';
 import { Element } from '../../../cib/xml/element.js';
-import { constrainedOrTag, isTag } from './lookup.js';
+import { constrained, constrainedOrTag, isTag } from './lookup.js';
 
 /** A constraint attribute that names a resource. If it names a tag or template, a resource set replaces it. */
 export interface ResourceReference {
@@ -114,6 +114,16 @@ export function* setsOf(cluster: Cluster, constraint: Element): IterableIterator
     if (!resolved) return;
     seen.add(resolved);
     set = nextSet(resolved);
+  }
+}
+
+/** The sets without their leaving members, and without those that this leaves empty. */
+export function* remainingSetsOf(cluster: Cluster, constraint: Element): IterableIterator<Element | undefined> {
+  const isLeaving = ({ id }: Element): boolean => constrained(cluster, id)?.leaving === true;
+  for (const set of setsOf(cluster, constraint)) {
+    const copy = set?.elements('resource_ref').some(isLeaving) ? set.clone() : undefined;
+    for (const member of copy?.elements('resource_ref').filter(isLeaving) ?? []) member.remove();
+    if (!copy || copy.child('resource_ref')) yield copy ?? set;
   }
 }
 

@@ -46,6 +46,7 @@ const WRITES = [PATCH, 'cibadmin --replace --xml-file new.xml', 'pcs cluster cib
 const REMOVALS = [
   [['group g fs db'], '//group'],
   [['group g fs db', 'order o Mandatory: g app', 'colocation k inf: app g'], '//group | //constraints/*'],
+  [['group g fs db', 'tag base g', 'order o Mandatory: base app'], '//group | //tag | //constraints/*'],
   [['group g fs db app'], "//primitive[@id!='app']"],
   [['order o Mandatory: fs db app', 'colocation k inf: fs db app'], "//primitive[@id!='app'] | //constraints/*"],
   [
@@ -88,6 +89,35 @@ t.test('the cluster reverts the hold of a killed removal', async (t) => {
     cibadmin --replace --xml-file new.xml & exec 3>fs.gate; kill -KILL $!; wait $! || true; rm fs.gate; exec 3>&-; crm_resource --wait`);
   await must("until crm cib log | tail -1 | grep -q 'its command has ended'; do sleep 0.1; done; crm_resource --wait");
   t.equal(await must('cibadmin -Q -o configuration'), before);
+});
+
+t.test('a backup during a removal has the constraints and the order of a group', async (t) => {
+  await configure('group g fs app', 'order o Mandatory: db g');
+  const before = await must('crm configure show g o');
+  await must(`mkfifo fs.gate; ${remove("//primitive[@id!='app'] | //rsc_order")}
+    cibadmin --replace --xml-file new.xml & exec 3>fs.gate; cibadmin -Q >backup.xml; rm fs.gate; exec 3>&-; wait $!`);
+  t.equal(await must('CIB_file=backup.xml crm configure show g o'), before);
+});
+
+t.test("the undo of a removal by 0.9.0 puts back what that release's hold has cut", async (t) => {
+  await configure('group g fs app', 'order o Mandatory: db g');
+  const before = await must('cibadmin -Q -o configuration');
+  const epoch = /\bepoch="(\d+)"/.exec(await must('cibadmin -Q --no-children'))?.[1];
+  const pair = `<nvpair id="fs-r.held-for-removal-${epoch}-was-noset" name="target-role" value="STOPPED"/>`;
+  await must(`export CIB_file=new.xml; cibadmin -D --xpath //rsc_order; crm configure modgroup g remove fs
+    crm configure modgroup g add fs; cibadmin -M -c -X '<primitive id="fs"><meta_attributes id="fs-m">${pair}</meta_attributes></primitive>'
+    unset CIB_file; ${PATCH}; crm_resource --wait; cibadmin -D --xpath "//primitive[@id='fs']"`);
+  const [revision] = (await must('crm cib log | tail -1')).split(' ');
+  await must(`crm -w cib undo ${revision}`);
+  t.equal(await must('cibadmin -Q -o configuration'), before);
+});
+
+t.test('a dependant that the change stops too, stops first', async (t) => {
+  await configure('order o Mandatory: fs db', 'order p Mandatory: fs app');
+  await must(`${remove("//primitive[@id='fs'] | //rsc_order")}; CIB_file=new.xml crm resource stop db
+    cibadmin --replace --xml-file new.xml; crm_resource --wait`);
+  t.same(actions(), ['stop db app db fs', 'stop fs app fs']);
+  t.match(await must('crm configure show db'), 'target-role=Stopped');
 });
 
 t.test('the undo of a removal puts the constraints and the order of a group back', async (t) => {

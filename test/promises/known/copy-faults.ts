@@ -71,12 +71,4 @@ export const COPY_FAULTS: readonly Entry[] = [
       interferences: [{ kind: 'colleague exports', at: { step: 'sleep', nth: 0 }, route: 'shown file' }],
     }),
   },
-  {
-    name: 'a copy has the cut constraints or the reordered group of a removal by a tool',
-    kinds: ['leftover in a copy'],
-    covers: ({ run }) => does(run, 'delete', 'rename') && /cibadmin|tool|pushed|redirected/.test(run.way.route),
-    witness: witness({ kind: 'delete', target: 'fs' }, 'cibadmin', {
-      interferences: [{ kind: 'colleague saves', at: { step: 'sleep', nth: 0 } }],
-    }),
-  },
 ];

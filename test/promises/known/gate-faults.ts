@@ -1,14 +1,9 @@
 /** Open faults by which a harmful change passes, or a route refuses what another accepts. */
 import { REMOTE_NODE } from '../cases/case.js';
-import { factsOf } from '../oracles/facts.js';
-import { awaitsFencing } from '../oracles/fairness.js';
 import type { Run } from '../play/play.js';
-import { does, type Entry, inEither, witness } from './entry.js';
+import { type Entry, witness } from './entry.js';
 
 const fencesRemote = ({ fencings }: Run): boolean => fencings.some(({ node }) => node === REMOTE_NODE);
-
-const stopsOthers = ({ before, after }: Run): boolean =>
-  [...before.places.keys()].some((name) => !after.places.has(name) && factsOf(after.cib).has(`${name} exists`));
 
 export const GATE_FAULTS: readonly Entry[] = [
   {
@@ -24,15 +19,6 @@ export const GATE_FAULTS: readonly Entry[] = [
         { type: 'location', target: REMOTE_NODE, node: 'node1', score: '50', spelling: 'id' },
       ],
       interferences: [{ kind: 'node dies', at: { step: 'pause', nth: 0 }, node: 'node1' }],
-    }),
-  },
-  {
-    name: 'a deletion stops the dependants that remain, which cannot start while a fencing fails',
-    kinds: ['answers differ'],
-    covers: inEither((run) => does(run, 'delete') && awaitsFencing(run.given) && stopsOthers(run)),
-    witness: witness({ kind: 'delete', target: 'fs' }, 'crm command', {
-      otherRoute: 'tool',
-      circumstances: [{ kind: 'lost node', node: 'node3', isFenced: false }],
     }),
   },
 ];

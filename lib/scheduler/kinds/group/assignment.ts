@@ -59,7 +59,7 @@ export const assignment: AssignmentMethods<Group> = {
     applyLocation(group, location);
     // Later members follow the first, so they get the allowed nodes without the scores.
     const nodes = location.nodes.map((candidate) => ({ ...candidate, score: 0 }));
-    group.children.forEach((member, i) => {
+    group.children.concat(group.detached).forEach((member, i) => {
       applyLocation(member, location, group.colocated && i > 0 ? nodes : location.nodes);
     });
   },

@@ -14,7 +14,7 @@ const actions: ActionMethods<Group> = {
     for (const task of tasks) resourcePseudoAction(group, task, true, true);
   },
 
-  probe: (group, node) => canProbeOn(group, node) && probeAll(group.children, node),
+  probe: (group, node) => canProbeOn(group, node) && probeAll(group.children.concat(group.detached), node),
 };
 
 const graph: GraphMethods<Group> = {
