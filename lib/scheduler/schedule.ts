@@ -36,7 +36,7 @@ import { attachKinds } from './kinds/kinds.js';
 import { detachLeaving, keepFormerOrder, markLeaving } from './leaving.js';
 import { applyOrderings } from './orderings/apply.js';
 import { orderParts } from './orderings/order.js';
-import { orderRemoteActions } from './orderings/remote.js';
+import { orderRemoteActions, reconnectForStops } from './orderings/remote.js';
 import { awaitOrphans } from './orderings/renamed.js';
 
 /**
@@ -99,6 +99,7 @@ function calculateActions(cluster: Cluster, corrections: Corrections, former?: C
   unpackConstraints(cluster);
   if (cluster.run.validateOnly) return cluster;
   passOverFencedRemotes(cluster);
+  reconnectForStops(cluster);
   applyNodeCriteria(cluster);
   if (cluster.run.locationOnly) return cluster;
   readDestinations(cluster, corrections);

@@ -10,6 +10,7 @@ import { EACH_PROMISE, EVERYTHING, exercisedBy } from './exercised.js';
 import { DIFFERENCES } from './known/differences.js';
 import { earlier, witness } from './known/entry.js';
 import { explanationOf } from './known/explanation.js';
+import { FIXED } from './known/fixed.js';
 import { OPEN_FAULTS } from './known/open-faults.js';
 import { judge } from './law.js';
 import { reportOf } from './report.js';
@@ -65,6 +66,11 @@ if (!IS_QUICK)
       t.ok(explanations.includes(name) && !explanations.includes(undefined), name, { explanations });
     }
   });
+
+t.test('no fixed fault returns', { timeout: 0 }, async (t) => {
+  for (const [name, given] of Object.entries(FIXED))
+    t.same((await judge(given)).violations.filter((each) => !explanationOf(each)).map(reportOf), [], name);
+});
 
 t.test('the manual lists each difference', async (t) => {
   const page = readFileSync(join(repository(import.meta.dirname), 'docs/design/promises.md'), 'utf8');

@@ -6,6 +6,7 @@ import { isRemoteNode } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { awaitsReconnection } from '../../../cib/cluster/remote-state.js';
+import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { fenceUnreachable, scheduleFencing } from '../actions/fence.js';
 import { addOrdering } from './order.js';
 
@@ -24,6 +25,17 @@ export function connectionState(node: Node, connection: Resource): ConnectionSta
   if (current.unclean || !current.online) return 'resting';
   const migrating = connection.migrationSource !== undefined && connection.migrationTarget !== undefined;
   return connection.activeNodes.length > 1 && migrating ? 'resting' : 'alive';
+}
+
+/**
+ * If the host of a disabled connection is lost before the remote node's resources have stopped, Pacemaker fences that
+ * node. It is connected again instead. The transition after the host's fencing stops the connection.
+ */
+export function reconnectForStops({ nodes, safeguards }: Cluster): void {
+  for (const { remote: connection, running, unclean } of safeguards ? nodes.filter(isRemoteNode) : []) {
+    if (!connection?.managed || connection.failed || connection.removed || unclean || running.length === 0) continue;
+    if (isDisabled(connection) && whereActive(connection).node?.unclean) connection.nextRole = Role.unknown;
+  }
 }
 
 const isShutdownRequested = (node: Node): boolean => (node.attributes.get('shutdown') ?? '0') !== '0';
