@@ -1,5 +1,7 @@
 /** A resource that is held for its deletion stops in its former order, and nothing else is disturbed. */
+
 import t from 'tap';
+import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { stallOf } from '../../../lib/scheduler/graph/stall.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
@@ -26,7 +28,9 @@ function draw(random: Random) {
     const inner = members.length > 1 ? `g${at}` : (members[0] as string);
     return { members, inner, isCloned, id: isCloned ? `c${at}` : inner };
   });
-  const needs = services.flatMap(({ members }) => members.slice(1).map((id, at) => [id, members[at]]));
+  const needs = services.flatMap(({ members }) =>
+    members.slice(1).map((id, at) => [id, members[at] as string] as const),
+  );
   let constraints = '';
   let tags = '';
   for (const k of ['k1', 'k2', 'k3']) {
@@ -73,7 +77,7 @@ function draw(random: Random) {
 }
 
 /** The real actions of the next transition, which is then carried out. */
-function step(cib) {
+function step(cib: Element) {
   const cluster = schedule(cib, RUN);
   const { graph = { synapses: [] } } = cluster;
   const actions = graph.synapses.map(({ action }) => action).filter(({ pseudo }) => !pseudo);
@@ -89,9 +93,9 @@ function play(seed: number, purpose: string): string[] {
   step(idle);
   const cib = parseXml(xml(purpose));
   cib.child('status')?.remove();
-  cib.append(idle.child('status').clone());
+  cib.append((idle.child('status') as Element).clone());
   const { actions, isStalled, precedence } = step(cib);
-  const stopsOf = (id: string) => actions.filter(({ resource, task }) => task === 'stop' && resource.xml.id === id);
+  const stopsOf = (id: string) => actions.filter(({ resource, task }) => task === 'stop' && resource?.xml.id === id);
   const basesOf = (id: string): string[] =>
     needs.flatMap(([each, base]) => (each === id ? [base, ...basesOf(base)] : []));
   const isOrdered = (id: string, base: string): boolean =>
@@ -102,7 +106,7 @@ function play(seed: number, purpose: string): string[] {
     });
   return [
     ...(isStalled ? ['the transition stalls'] : []),
-    ...actions.filter(({ resource }) => !gone.includes(resource.xml.id)).map(({ key }) => `needless ${key}`),
+    ...actions.filter(({ resource }) => !gone.includes(resource?.xml.id ?? '')).map(({ key }) => `needless ${key}`),
     ...gone.filter((id) => stopsOf(id).length === 0).map((id) => `${id} does not stop`),
     ...gone.flatMap((id) => basesOf(id).flatMap((base) => (isOrdered(id, base) ? [] : `${base} stops beneath ${id}`))),
     ...step(cib).actions.map(({ key }) => `${key} follows later`),

@@ -1,4 +1,5 @@
 import { CONTAINER, GUEST } from './configuration.js';
+import { INSTANCE } from './instances.js';
 import type { LongAction } from './long-actions.js';
 import type { Site } from './site.js';
 import { OUTAGE_DEADLINE_MS, recoveryDelayOf } from './timings.js';
@@ -49,10 +50,14 @@ export class IndependenceRules {
 
   /**
    * With `critical=false`, `a` does not move for the sake of `b`, which its first failure can ban from that node.
+   * `x` cannot start while `u` has fewer instances than its `clone-min`.
    * @param base where `a` ran when the service failed
    */
   private staysStopped(service: string, base: readonly string[]): boolean {
-    const { critical, 'migration-threshold': threshold } = this.site.configuration.resourceDefaults;
+    const { configuration, hosts, reality } = this.site;
+    const instances = hosts.flatMap(({ name }) => [...reality.of(name).keys()]).filter((id) => INSTANCE.test(id));
+    if (service === 'x' && instances.length < Number(configuration.instances?.['clone-min'] ?? 0)) return true;
+    const { critical, 'migration-threshold': threshold } = configuration.resourceDefaults;
     const hasStayed = this.placesOf('a').some((node) => base.includes(node));
     return service === 'b' && critical === 'false' && threshold === 1 && hasStayed;
   }

@@ -1,6 +1,6 @@
 import type { Site } from './site.js';
 
-const INSTANCE = /^u(?::\d+)?$/;
+export const INSTANCE = /^u(?::\d+)?$/;
 
 /** The oracle's rules for the clone of `u`, whose options vary, and for `x`, which operators delete and rename. */
 export class InstanceRules {
