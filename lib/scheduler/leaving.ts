@@ -4,8 +4,8 @@
  */
 import { type Action, OrderingFlag } from '../../cib/cluster/model/action.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { isPrimitive, within } from '../../cib/cluster/model/relations.js';
-import type { Group, Resource } from '../../cib/cluster/model/resource.js';
+import { isGroup, isPrimitive, within } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
 import { holdsIn, isDeletionHold } from '../../cib/merge/holds.js';
 import { hasCurrentDc } from './current-dc.js';
 import { addOrdering } from './orderings/order.js';
@@ -32,7 +32,8 @@ export function markLeaving(cluster: Cluster): boolean {
 export function detachLeaving(cluster: Cluster): () => void {
   const groups = cluster.resources
     .flatMap((top) => [...within(top)])
-    .filter((each): each is Group => each.kind === 'group' && !each.leaving && each.children.some(isLeaving));
+    .filter(isGroup)
+    .filter(({ leaving, children }) => !leaving && children.some(isLeaving));
   const members = new Map(groups.map((group) => [group, [...group.children]]));
   for (const group of groups) {
     group.detached = group.children.filter(isLeaving);
