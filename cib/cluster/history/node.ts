@@ -12,9 +12,10 @@ import { targetRole } from '../target-role.js';
 import { findByHistory } from './find-resource.js';
 import { noteArriving } from './migration.js';
 import { requirePrecaution } from './missing-secret.js';
-import { intervalOf } from './operation.js';
+import { intervalOf, isFailureEntry } from './operation.js';
 import { applyOperation } from './operation-result.js';
 import { activeSpan, byAge } from './order.js';
+import { hasPassed } from './passed-failure.js';
 import { findContainersOfRemoved, removedResource } from './removed.js';
 import { applyHistoryState } from './resource-state.js';
 
@@ -106,6 +107,8 @@ function noteRecurring(resource: Resource, node: Node, sorted: readonly Element[
     const operation = sorted[at] as Element;
     const intervalMs = intervalOf(operation);
     if (intervalMs === 0 || operation.get('op-status') === '-1') continue;
+    // The monitor has an entry of its own since then, unless it was cancelled.
+    if (isFailureEntry(operation) && hasPassed(operation)) continue;
     span ??= activeSpan(sorted);
     if ((span.start < span.stop && at <= span.stop) || at < span.start) continue;
     const task = operation.get('operation') ?? '';
