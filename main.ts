@@ -4,7 +4,7 @@ import { basename } from 'node:path';
  * A multi-call executable: the invoked name selects the command, as in busybox. `metronome NAME ARG…` does the same
  * under any name.
  */
-import { hasUncertainChange, onUnstoredChange } from './lib/clients/cib/unstored.js';
+import { hasUncertainChange, onDelayedReply, onUnstoredChange } from './lib/clients/cib/unstored.js';
 import { allowPacemaker } from './lib/clients/pacemaker/fallback.js';
 import { writeAll } from './lib/os/stdio.js';
 
@@ -89,6 +89,7 @@ async function main(): Promise<number> {
     writeAll(2, `${name}: ${message}\n`);
     isUnstored = true;
   });
+  onDelayedReply((reason) => writeAll(2, `${name}: ${reason}\n`));
   const status = await runCommand(name, args);
   // crm's status 1 says that nothing has changed.
   if (name === 'crm' && (status === 1 ? hasUncertainChange : status === 0 && isUnstored)) return 3;

@@ -109,7 +109,7 @@ export async function answer(
   // A script goes on after an unstored change, but no document calls it a success.
   const { unstored } = answer;
   if (unstored !== undefined) answer.messages.push({ level: 'error', text: unstored });
-  const code = unstored === undefined ? status : EXIT_FAILED_CHANGE;
+  const code = unstored !== undefined || (answer.isUncertain && status === 1) ? EXIT_FAILED_CHANGE : status;
   const isOk = ok && unstored === undefined;
   const document = session.options.format === 'xml' ? answer.xml(code, isOk) : answer.json(code, isOk, compact);
   session.unmaskedConsole.out(document);

@@ -131,7 +131,7 @@ export class Feed {
     const waits = waitsOf(cluster, { isLive: true, program: 'pcs' });
     const view = viewOf(cluster, await this.fencing(client), { trial, scheduled, idleAt: this.idleAt });
     const isBusy = view.services.some(({ activity }) => activity !== undefined);
-    if (!isBusy && waits.length === 0) this.idleAt = readAt;
+    if (!isBusy && waits.every(({ kind }) => kind === 'provisional')) this.idleAt = readAt;
     this.waitTimer?.();
     if (isBusy || waits.some(({ since }) => since))
       this.waitTimer = this.clock.after(WAIT_REFRESH_MS, () => this.changed());

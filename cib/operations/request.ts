@@ -51,6 +51,8 @@ export interface SecretRequest {
   readonly isOrdered?: boolean | undefined;
   /** Send values between the nodes even without encryption. */
   readonly isForced?: boolean | undefined;
+  /** For `set`, instead of a value: the time of a dropped change, whose value the CIB manager has kept. */
+  readonly droppedAt?: number | undefined;
   /** For `sync`: the node whose files are right. */
   readonly from?: string | undefined;
   /** Set by a CIB manager: its own files for `offer` and `give`, and otherwise the set to begin with if the CIB has none. */

@@ -37,7 +37,7 @@ export function checkAdvance(before: Version, after: Version): void {
   if (isOlder) throw new CibError('old_data');
 }
 
-const MAX_EPOCH = 2 ** 31 - 1;
+export const MAX_EPOCH = 2 ** 31 - 1;
 
 /** @throws CibError `ERANGE` if a change set an epoch that would count as 0, so that any older CIB would win */
 export function checkRange(editor: Editor): void {

@@ -1,3 +1,4 @@
+import type { ProvisionalChanges } from '../../cib/document/provisional.js';
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { RequestReader, writeRequest } from '../../lib/clients/cib/protocol.js';
@@ -13,6 +14,8 @@ import {
 } from '../../lib/clients/membership/membership.js';
 import { type Agreement, MessageGroup } from '../../lib/clients/membership/messages.js';
 import type { Log } from '../../lib/os/logging/log.js';
+import { CUSTODY_PROTOCOL } from '../../lib/os/previous-release.js';
+import { STORE_TIMEOUT_TICKS } from './acknowledgements.js';
 import {
   type DocumentState,
   type Entry,
@@ -27,8 +30,9 @@ import {
 } from './ordering.js';
 import type { FencingState } from './replication/custody.js';
 import type { ReplicationEffect, ReplicationEvent } from './replication/events.js';
-import type { Presence, ReplicaDocument } from './replication/message.js';
+import type { Presence, ReplicaDocument, ReplicaMessage } from './replication/message.js';
 import { Replication } from './replication/replication.js';
+import { majorityVoters } from './voters.js';
 import { CIB_PROTOCOL, type Update } from './wire.js';
 
 /**
@@ -46,7 +50,7 @@ export const clusterOrdering =
   ): OpenOrdering =>
   (sequence, term, emit, custodians) => {
     const self = { node: membership.self.id, pid };
-    const replication = new Replication<Update>(self, sequence, term, custodians);
+    const replication = new Replication<Update>(self, sequence, term, custodians, ({ acceptance }) => acceptance);
     return new ClusterOrdering(membership, self, log, onJoinFailed, agreed, replication, emit);
   };
 
@@ -73,6 +77,8 @@ class ClusterOrdering implements Ordering {
   private lastNumber = 0;
   private shouldRetryNodeCount = false;
   private ticks = 0;
+  /** While the daemon stops: ends its wait once the condition holds. */
+  private stopping: { readonly isOver: () => boolean; readonly end: () => void } | undefined;
   private readonly delivery = new DeliveryClock();
   private readonly group = new MessageGroup(CIB_PROTOCOL);
 
@@ -137,6 +143,7 @@ class ClusterOrdering implements Ordering {
     this.delivery.advance(++this.ticks * TICK_MS);
     if (this.delivery.needsEcho(this.replication.isWaiting)) this.group.echo();
     if (!this.isStalled) this.step({ kind: 'tick' });
+    this.checkStopping();
   }
 
   noteFencing(state: FencingState): void {
@@ -147,25 +154,63 @@ class ClusterOrdering implements Ordering {
     return this.replication.hasObjection;
   }
 
+  get provisional(): ProvisionalChanges | undefined {
+    const { absent = [], isFenceable = false } = this.replication.contest ?? {};
+    return absent.length > 0 ? { absent: this.configuredNames(absent), isFenceable } : undefined;
+  }
+
+  private configuredNames(nodes: readonly number[]): string[] {
+    return nodes.map((node) => this.configured.find(({ id }) => id === node)?.name ?? `${node}`);
+  }
+
+  get isEstablished(): boolean {
+    return this.replication.isEstablished;
+  }
+
+  get postponesChanges(): boolean {
+    return this.replication.postponesChanges;
+  }
+
+  get undelivered(): readonly Job[] {
+    return [...this.localJobs.values()];
+  }
+
   get hasQuorum(): boolean {
     return this.replication.hasQuorum;
   }
 
-  overrule(): void {
-    this.step({ kind: 'overrule' });
+  get acceptedAt(): number | undefined {
+    return this.replication.acceptance?.time;
   }
 
-  leave(): void {
-    this.step({ kind: 'leave' });
+  get defersAcceptance(): boolean {
+    return this.group.version >= CUSTODY_PROTOCOL;
+  }
+
+  async leave(): Promise<void> {
+    const deadline = this.ticks + STORE_TIMEOUT_TICKS;
+    const until = (isDone: () => boolean): Promise<undefined> =>
+      new Promise((resolve) => {
+        this.stopping = { isOver: () => isDone() || this.ticks >= deadline, end: () => resolve(undefined) };
+        this.checkStopping();
+      });
+    const voters = await Promise.race([majorityVoters(this.membership).catch(() => undefined), until(() => false)]);
+    this.step({ kind: 'leave', voters: this.group.version >= CUSTODY_PROTOCOL ? voters : undefined });
+    await until(() => !this.replication.isHandingOver);
+  }
+
+  private checkStopping(): void {
+    if (this.stopping?.isOver()) this.stopping.end();
   }
 
   submit(job: Job): void {
-    const { request, now } = job;
+    const { request, now, accepts } = job;
     const number = ++this.lastNumber;
     this.localJobs.set(number, job);
     const { origin } = request;
     const update = { number, now, request: writeRequest(request), ...(origin && { origin }) };
-    this.step({ kind: 'submit', update });
+    const acceptance = accepts === undefined ? undefined : { time: accepts, nodes: this.replication.activeNodes };
+    this.step({ kind: 'submit', update: acceptance ? { ...update, acceptance } : update });
   }
 
   stored(sequence: number): void {
@@ -212,12 +257,24 @@ class ClusterOrdering implements Ordering {
 
   private step(event: ReplicationEvent<Update>): void {
     for (const effect of this.replication.step(event)) this.execute(effect);
+    this.checkStopping();
+  }
+
+  /** Members can differ in whether they know an acceptance, so the sender decides for all. */
+  private withAcceptance(message: ReplicaMessage<Update>): ReplicaMessage<Update> {
+    if (message.kind !== 'update') return message;
+    const { update } = message;
+    const job = this.localJobs.get(update.number);
+    const own = job?.accepts === undefined ? this.replication.acceptance : update.acceptance;
+    // The request that raises `admin_epoch` by itself has the same effect on every member.
+    const isSafe = this.defersAcceptance || (job?.accepts !== undefined && job.request.operation === 'modify');
+    return { ...message, update: { ...update, acceptance: isSafe ? own : undefined } };
   }
 
   private execute(effect: ReplicationEffect<Update>): void {
     switch (effect.kind) {
       case 'send':
-        this.group.send(effect.message);
+        this.group.send(this.withAcceptance(effect.message));
         return;
       case 'diverged':
         this.log('error', `The CIB differs between nodes after change ${effect.sequence}; resynchronising`);
@@ -235,7 +292,7 @@ class ClusterOrdering implements Ordering {
         return;
       }
       case 'contested': {
-        const absent = effect.absent.map((node) => this.configured.find(({ id }) => id === node)?.name ?? `${node}`);
+        const absent = this.configuredNames(effect.absent);
         const until = effect.isFenceable ? 'is fenced' : 'returns';
         this.log('notice', `Changes of the configuration are provisional until ${absent.join(', ')} ${until}`);
         this.emit({ ...effect, absent });

@@ -1,17 +1,16 @@
 import type { Request } from '../../cib/operations/request.js';
 import { contestedError } from '../../lib/clients/cib/unstored.js';
-import { ROLLBACK } from '../../lib/store/pending-confirmation.js';
 import { doubtfulReplyTo, type Reply, STORE_TIMEOUT_TICKS } from './acknowledgements.js';
 import type { Effect } from './effects.js';
 import type { Contested } from './ordering.js';
+import { isAutomatic } from './rank.js';
 
 /** Covers the delays of a fencing race, an election and a slow device. */
 const FENCING_TIMEOUT_TICKS = 90;
 
 /** Whether a reply waits until the configuration is final. Nothing that the cluster's recovery needs does. */
 export function awaitsFinality({ job: { request }, result: { change } }: Reply): boolean {
-  const client = request.origin?.client ?? '';
-  if (request.options?.acceptsProvisional || client === ROLLBACK || client.startsWith('pacemaker-')) return false;
+  if (request.options?.acceptsProvisional || isAutomatic(request)) return false;
   // A write without effect may repeat a provisional change.
   return change ? change.configuration : !isForStatus(request);
 }
@@ -29,6 +28,7 @@ export class Contest {
   private patience: number;
   /** Whether the configuration has a change that this contest puts at risk. */
   hasChanges = false;
+  private isEnding = false;
 
   constructor(private cause: Contested) {
     this.patience = cause.awaitsFencing ? FENCING_TIMEOUT_TICKS : STORE_TIMEOUT_TICKS;
@@ -43,16 +43,22 @@ export class Contest {
     if (!cause.awaitsFencing) this.patience = Math.min(this.patience, STORE_TIMEOUT_TICKS);
     else if (!this.cause.awaitsFencing) this.patience = FENCING_TIMEOUT_TICKS;
     this.cause = cause;
+    this.isEnding = false;
   }
 
   /** The final change that ends the contest is under way. */
   established(): void {
+    this.isEnding = true;
     this.patience = Math.max(this.patience, STORE_TIMEOUT_TICKS);
   }
 
   withhold(replies: readonly Reply[]): Effect[] {
     this.withheld.push(...replies);
-    return this.expire();
+    if (this.patience <= 0) return this.expire();
+    const { absent, isFenceable } = this.cause;
+    const end = `${absent.join(', ') || 'an absent node'} ${absent.length > 1 ? 'are' : 'is'} ${isFenceable ? 'fenced' : 'back'}`;
+    const reason = `the change is in effect; waiting up to ${this.patience}s for it to become final when ${end}`;
+    return this.isEnding ? [] : replies.map(({ job }) => ({ kind: 'delayed', job, reason }));
   }
 
   tick(): Effect[] {

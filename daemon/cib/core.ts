@@ -42,6 +42,8 @@ export class Core {
   /** The sequence number of the last change of the configuration. */
   private lastConfigured = 0;
   private contest: Contest | undefined;
+  /** As of the last ordered request. */
+  private isQuorate = true;
   private custodians: Custodians | undefined;
   /** Why the journal is not complete. */
   private failure: string | undefined;
@@ -176,6 +178,7 @@ export class Core {
         if (this.journal !== 'interrupted') effects.push(entry);
         continue;
       }
+      if (entry.kind === 'request' && entry.sequence !== undefined) this.isQuorate = entry.quorate;
       if (entry.kind === 'request' && this.table.answer(entry, effects)) continue;
       if (entry.kind === 'install') this.install(entry, effects);
       if (entry.kind === 'request' || entry.kind === 'install') this.performing = entry;
@@ -228,16 +231,18 @@ export class Core {
    * So are ticket changes, because booth grants a ticket to another site as soon as its revocation is acknowledged.
    */
   private publish(entry: Performing, job: Job, result: Result, effects: Effect[]): void {
-    const { isDoubtful = false, isProvisional = false } = entry.kind === 'request' ? entry : {};
+    const { isDoubtful = false, isProvisional = false, acceptedAt } = entry.kind === 'request' ? entry : {};
     const change = result.kind === 'ok' ? result.change : undefined;
     if (change?.configuration || change?.changesTickets) this.lastHeld = this.appended;
     if (change?.configuration) this.noteConfigured(entry, effects);
-    const { contest } = this;
+    const contest = this.contestFor({ job, result });
+    // Under an acceptance, no user's change is at risk that a write without effect could repeat.
+    const isAtRisk = contest?.hasChanges && (change !== undefined || acceptedAt === undefined);
     if (job.client !== NO_CLIENT) {
       if (result.kind === 'error') fail(job, result.error, effects);
       else if (!requiresDurability(job, change)) effects.push(replyTo(job, result));
       else if (isDoubtful) effects.push(doubtfulReplyTo(job));
-      else if (contest?.hasChanges && awaitsFinality({ job, result }))
+      else if (contest && isAtRisk && awaitsFinality({ job, result }))
         effects.push(...contest.withhold([{ job, result }]));
       else if (isProvisional && !contest && change?.configuration) effects.push(unstoredReplyTo(job, result));
       else effects.push(...this.acknowledgements.hold(this.lastHeld, job, result));
@@ -246,9 +251,16 @@ export class Core {
       effects.push({ kind: 'notify', clients: [...this.subscribers], change, job });
   }
 
+  /** A write that needs no quorum is acknowledged without it, even if the partition had quorum for a moment before. */
+  private contestFor({ job, result }: { job: Job; result: Result }): Contest | undefined {
+    const isForced = job.request.options?.withoutQuorum || (result.kind === 'ok' && result.change !== undefined);
+    return isForced && !this.isQuorate ? undefined : this.contest;
+  }
+
   /** If another partition fences this one, it rolls the change back. */
   private acknowledgeConfirmation(reply: Reply): Effect[] {
-    if (this.contest && reply.job.client !== NO_CLIENT && awaitsFinality(reply)) return this.contest.withhold([reply]);
+    const contest = this.contestFor(reply);
+    if (contest && reply.job.client !== NO_CLIENT && awaitsFinality(reply)) return contest.withhold([reply]);
     return [replyTo(reply.job, reply.result)];
   }
 
@@ -265,6 +277,7 @@ export class Core {
     this.lastConfigured = appended;
     if (!contest) return;
     contest.hasChanges = true;
+    if (entry.kind === 'request' && entry.acceptedAt !== undefined) contest.established();
     if (entry.kind !== 'request' || !entry.established || !contest.isEndedBy(appended)) return;
     this.contest = undefined;
     for (const { job, result } of contest.release()) effects.push(...this.acknowledgements.hold(appended, job, result));

@@ -7,6 +7,7 @@ import { configurationOf } from '../../cib/merge/configuration.js';
 import type { Access } from '../../cib/operations/environment.js';
 import { type OperationOutput, performNow } from '../../cib/operations/perform.js';
 import { isPrivileged, type Origin, type Request, type StoredSecret } from '../../cib/operations/request.js';
+import { MAX_EPOCH, raise } from '../../cib/operations/version.js';
 import { configuredOptions } from '../../cib/options/read.js';
 import { diff } from '../../cib/patch/diff.js';
 import { patchsetText } from '../../cib/patch/text.js';
@@ -19,6 +20,7 @@ import { openTag, serialize, serializePretty, serializeTo } from '../../cib/xml/
 import type { Log } from '../../lib/os/logging/log.js';
 import type { Lineage } from '../../lib/store/entry.js';
 import type { Lease } from '../../lib/store/leases.js';
+import { usedAcceptanceOf } from '../../lib/store/lineage.js';
 import { type PendingConfirmation, ROLLBACK } from '../../lib/store/pending-confirmation.js';
 import { changePayload, signature, versionText } from '../../lib/store/record.js';
 import type { Terms } from '../../lib/store/recovery.js';
@@ -29,7 +31,7 @@ import { daemonEnvironment, Validation } from './environment.js';
 import { describeLease } from './lease-query.js';
 import { takesLease } from './lease-steps.js';
 import type { DocumentState, Job, RequestEntry } from './ordering.js';
-import { provenanceOf, type Rank, rankAfter } from './rank.js';
+import { provenanceOf, type Rank, rankAfter, usesAcceptance } from './rank.js';
 import type { Received } from './replication/events.js';
 import type { ReplicaDocument } from './replication/message.js';
 import { adoptStatus } from './running-status.js';
@@ -204,6 +206,7 @@ export class LiveDocument {
       sequence,
       configurationTerm,
       quorateEpoch,
+      usedAcceptance: usedAcceptanceOf(lineage),
       secretSet: this.secrets?.id ?? '',
       hasTrial: pending !== undefined,
       leases: leases.map((lease) => `${versionText(lease.version)}@${lease.deadline}`).join(' '),
@@ -281,6 +284,7 @@ export class LiveDocument {
       edits.rollback();
       return { kind: 'early' };
     }
+    const { version } = this.raiseIfAccepted(outcome, entry);
     const step = {
       entry,
       term: this.term,
@@ -292,7 +296,7 @@ export class LiveDocument {
     const edited = edits?.changesConfiguration ? (newSecrets ?? secrets?.secrets) : undefined;
     const next = edited && afterEdit(edited, request.origin?.renames, this.cib.root);
     if (next && next !== secrets?.secrets) this.secrets = newSet(next, this.term, entry);
-    const performed = this.buildResult(outcome, request, now, rankAfter(rank, step));
+    const performed = this.buildResult({ ...outcome, version }, request, now, rankAfter(rank, step));
     if (!edits || isPrivileged(request.origin?.user) || !this.isTooLarge()) return performed;
     this.rank = rank;
     this.secrets = secrets;
@@ -302,6 +306,14 @@ export class LiveDocument {
       kind: 'error',
       error: new CibError('EFBIG', 'CIB size limit reached: only root can make further changes'),
     };
+  }
+
+  /** Absent nodes may have reached a later term, so only a higher `admin_epoch` is sure to outrank their CIB. */
+  private raiseIfAccepted(outcome: OperationOutput, entry: RequestEntry): Pick<OperationOutput, 'version'> {
+    const { edits, from, version } = outcome;
+    if (!edits || !changesConfiguration(outcome) || !usesAcceptance(this.rank, entry)) return outcome;
+    if (version.adminEpoch === from.adminEpoch && version.adminEpoch < MAX_EPOCH) raise(edits, 'admin_epoch');
+    return this.cib;
   }
 
   /** Measures the document only if the upper bound exceeds the limit. All nodes get the same result. */

@@ -1,8 +1,9 @@
 import { needsAcl } from '../../cib/acl/acl.js';
 import { Cib } from '../../cib/document/cib.js';
+import { publishProvisional } from '../../cib/document/provisional.js';
 import { FAILED_ROLLBACK, type FailedRollback, failureNotice } from '../../cib/document/trial.js';
 import type { OperationOutput } from '../../cib/operations/perform.js';
-import type { LeaseRequest, Request } from '../../cib/operations/request.js';
+import type { LeaseRequest, Request, SecretRequest } from '../../cib/operations/request.js';
 import { endsTrial, isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
@@ -17,6 +18,7 @@ import { type Lease, readLeases, writeLeases } from '../../lib/store/leases.js';
 import { type PendingConfirmation, readPending, writePending } from '../../lib/store/pending-confirmation.js';
 import { recover } from '../../lib/store/recovery.js';
 import { secretSetName } from '../../lib/store/secret-sets.js';
+import { acceptingJob, changeBeforeConfirmation } from './acceptance.js';
 import { Core } from './core.js';
 import { LiveDocument } from './document.js';
 import { Losses } from './dropped.js';
@@ -29,11 +31,13 @@ import { LeaseWatch } from './lease-watch.js';
 import { MAX_NOTICES, NoticeFile, type NoticeKind } from './notice-file.js';
 import { type Job, NO_CLIENT, type OpenOrdering, type Ordering } from './ordering.js';
 import { SecretsDriver, type SecretsHost } from './secrets/driver.js';
+import { deletedSecret } from './secrets/requests.js';
 import { SetStorage } from './secrets/storage.js';
 import { storageNotices } from './storage-notices.js';
 import { Writer, type WriterOptions } from './writer.js';
 
-const NOT_OVERRULED = 'This partition has no quorum, so it cannot give up the changes of the other nodes';
+const STALLED = 'waiting for the cluster layer, which delivers nothing until it has found out which nodes are lost';
+const POSTPONED = 'waiting for the CIB managers of the other members to start';
 
 const ORIGIN = { user: 'root', client: 'pacemaker-based' };
 const MAX_LOGGED_RENAMES_LENGTH = 8192;
@@ -59,6 +63,8 @@ export interface CibHost extends Omit<WriterOptions, 'historyBytes'>, SecretsHos
 export interface Client {
   done(id: number, version: OperationOutput['version'], output: readonly string[] | undefined): void;
   failed(id: number, error: CibError): void;
+  /** The reply will take a while. The reason may be repeated. */
+  delayed?(id: number, reason: string): void;
   event(frame: Buffer): void;
   flush(): void;
 }
@@ -153,11 +159,14 @@ export class Driver {
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.host.now() };
     const { operation } = request;
+    const change =
+      operation === 'confirm' && this.core.trial && changeBeforeConfirmation(job, this.document, this.ordering);
+    if (change) this.ordering.submit(change);
     const refusal = this.core.whyNoLease(job);
     if (refusal) this.refuse(job, refusal);
-    else if (request.secret) this.secrets.submit(job);
+    else if (request.secret) this.submitSecret(job, request.secret);
     else if (operation === 'follow') this.nameOwner(client, id);
-    else if (request.options?.overrulesAbsent) this.overrule(job);
+    else if (request.options?.overrulesAbsent) this.accept(job);
     else if (endsTrial(operation) && this.document.ignoresQuorum(job.now)) {
       this.ordering.submit({ ...job, request: { ...request, options: { ...request.options, withoutQuorum: true } } });
     } else if (isFinalWrite(request)) this.ordering.submit({ ...job, request: asRollbackOf(this.core.trial, request) });
@@ -165,28 +174,23 @@ export class Driver {
     else this.answer(job);
   }
 
+  private submitSecret(job: Job, { droppedAt, ...secret }: SecretRequest): void {
+    const { value } = droppedAt === undefined ? secret : (this.dropped.secrets.find({ ...secret, droppedAt }) ?? {});
+    if (droppedAt !== undefined && value === undefined)
+      this.refuse(job, new CibError('ENXIO', 'This node no longer has the dropped value of the secret: set it again'));
+    else this.secrets.submit({ ...job, request: { ...job.request, secret: { ...secret, value } } });
+  }
+
   private answer(job: Job): void {
     const isProvisional = job.request.operation === 'ping' && this.ordering.hasObjection;
     this.step({ kind: 'entry', entry: { kind: 'request', job, quorate: true, established: true, isProvisional } });
   }
 
-  /** The absent nodes may have reached a later term, so only a higher `admin_epoch` is sure to outrank their CIB. */
-  private overrule(job: Job): void {
-    const { origin } = job.request;
-    const input = new Element('cib', { admin_epoch: String(this.version.adminEpoch + 1) });
-    const raise: Request = {
-      operation: 'modify',
-      input,
-      options: { acceptsProvisional: true },
-      ...(origin && { origin }),
-    };
-    if (!this.isUnrestricted(origin?.user ?? '')) this.refuse(job, new CibError('EACCES'));
-    else if (!this.ordering.hasObjection) this.submit(job.client, job.id, { operation: 'noop' });
-    else if (!this.ordering.hasQuorum) this.refuse(job, new CibError('no_quorum', NOT_OVERRULED));
-    else {
-      this.ordering.submit({ ...job, request: raise });
-      this.ordering.overrule();
-    }
+  private accept(job: Job): void {
+    const isAllowed = this.isUnrestricted(job.request.origin?.user ?? '');
+    const accepting = isAllowed ? acceptingJob(job, this.document, this.ordering) : new CibError('EACCES');
+    if (accepting instanceof CibError) this.refuse(job, accepting);
+    else this.ordering.submit(accepting);
   }
 
   private refuse({ client, id }: Job, error: CibError): void {
@@ -238,7 +242,7 @@ export class Driver {
 
   private noteFencing(): void {
     const { document, host } = this;
-    this.ordering.noteFencing(fencingStateOf(document.element, document.options(host.now())));
+    this.ordering.noteFencing(fencingStateOf(document.element, document.options(host.now()), document.rank.lineage));
   }
 
   private doPeriodicWork(): void {
@@ -246,6 +250,7 @@ export class Driver {
     this.noteFencing();
     this.ordering.tick();
     const { leads, peers, isStalled } = this.ordering;
+    if (isStalled) for (const job of this.ordering.undelivered) this.explainDelay(job, STALLED);
     for (const job of this.postponed.splice(0)) this.ordering.submit(job);
     this.step({ kind: 'tick', now: this.host.now(), isStalled });
     if (peers) this.watchLeases();
@@ -257,9 +262,22 @@ export class Driver {
     this.examineLosses();
     this.publishNotices(this.dropped.changes);
     this.publishNotices(this.dropped.configurations);
+    this.pruneDroppedSecrets();
     this.publishNotices(this.failedRollbacks);
+    this.publishProvisional();
     for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])
       this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
+  }
+
+  /** Members can differ in their objections, so the leader decides. The notice may outlast a leader that ignores it. */
+  private publishProvisional(): void {
+    const { leads, peers, isEstablished, provisional } = this.ordering;
+    const request = peers && (leads || isEstablished) && publishProvisional(this.document.element, provisional);
+    if (request) this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
+  }
+
+  private explainDelay({ client, id }: Job, reason: string): void {
+    this.client(client)?.delayed?.(id, reason);
   }
 
   /** Submits the edit of this node's file, which has just lost a round. */
@@ -287,6 +305,12 @@ export class Driver {
     if (request) this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
   }
 
+  private pruneDroppedSecrets(): void {
+    const { secrets, changes } = this.dropped;
+    secrets.retain(changes.entries);
+    if (!secrets.isSaved) this.writer.append({ run: () => secrets.save() });
+  }
+
   /** Runs before the journal records the winning CIB, and again at each tick if a disk failure discards that task. */
   private examineLosses(): void {
     const { dropped, writer } = this;
@@ -307,7 +331,7 @@ export class Driver {
 
   /** Finish outstanding requests, then write the CIB file. Nothing may be submitted afterwards. */
   async stop(): Promise<void> {
-    this.ordering.leave();
+    await this.ordering.leave();
     await new Promise<void>((resolve) => {
       this.onIdle = resolve;
       this.checkIdle();
@@ -386,6 +410,10 @@ export class Driver {
         return;
       case 'resubmit':
         this.postponed.push(effect.job);
+        if (this.ordering.postponesChanges) this.explainDelay(effect.job, POSTPONED);
+        return;
+      case 'delayed':
+        this.explainDelay(effect.job, effect.reason);
         return;
       case 'notify':
         this.notify(effect.clients, effect.change, effect.job);
@@ -438,8 +466,12 @@ export class Driver {
     const report = (result: Performed) => {
       if (result.kind === 'ok' && result.change?.configuration) this.writer.markEnd();
       this.step({ kind: 'performed', result, now: this.host.now() });
-      if (result.kind === 'ok' && result.change?.payload.includes('crm_config')) this.noteFencing();
+      const change = result.kind === 'ok' ? result.change : undefined;
+      const isAccepted = entry.kind === 'request' && entry.acceptedAt !== undefined;
+      if (change && (isAccepted ? change.configuration : change.payload.includes('crm_config'))) this.noteFencing();
       const job = entry.kind === 'request' ? entry.job : undefined;
+      const deleted = result.kind === 'ok' && job && deletedSecret(job.request);
+      if (deleted) this.dropped.secrets.delete(deleted);
       if (job?.request.secret || (result.kind === 'ok' && result.change?.configuration) || !job)
         this.secrets.performed(job, result.kind === 'ok');
     };

@@ -3,6 +3,7 @@ import { DROPPED_CHANGE, type DroppedChange, droppedChangeId, nameOf } from '../
 import { hasResources } from '../../cib/document/empty.js';
 import { noticeTime } from '../../cib/document/notices.js';
 import { configurationOf, isSameConfiguration } from '../../cib/merge/configuration.js';
+import type { StoredSecret } from '../../cib/operations/request.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
 import { versionOf } from '../../cib/patch/patchset.js';
 import { Element } from '../../cib/xml/element.js';
@@ -14,6 +15,7 @@ import { versionText } from '../../lib/store/record.js';
 import type { LiveDocument } from './document.js';
 import { NoticeFile, type NoticeKind } from './notice-file.js';
 import type { ReplicaDocument } from './replication/message.js';
+import { DroppedSecrets } from './secrets/dropped.js';
 import type { WriterOptions } from './writer.js';
 
 /** A local configuration that has been replaced by one that may lack some of its changes. */
@@ -24,20 +26,29 @@ interface Loss {
   readonly isDisplaced: boolean;
   /** Absent if the winner has the same configuration. */
   readonly whole: JournalEntry | undefined;
+  readonly secrets: readonly StoredSecret[];
 }
 
 export class Losses {
   readonly changes: NoticeFile<JournalEntry>;
   readonly configurations: NoticeFile<JournalEntry>;
+  readonly secrets: DroppedSecrets;
   private readonly unexamined: Loss[] = [];
 
   constructor(private readonly host: Omit<WriterOptions, 'historyBytes'>) {
     this.changes = new NoticeFile(noticeKind('dropped-changes'), host);
     this.configurations = new NoticeFile(noticeKind('dropped-configurations'), host);
+    this.secrets = new DroppedSecrets(host);
   }
 
   get entries(): JournalEntry[] {
-    return [...this.changes.entries, ...this.configurations.entries];
+    const changes = this.changes.entries.map((entry) => this.withSecretNames(entry));
+    return [...changes, ...this.configurations.entries];
+  }
+
+  private withSecretNames({ secrets: _, ...entry }: JournalEntry): JournalEntry {
+    const secrets = this.secrets.of(entry).map(({ resource, name }) => ({ resource, name }));
+    return secrets.length > 0 ? { ...entry, secrets } : entry;
   }
 
   get needsExamination(): boolean {
@@ -47,6 +58,7 @@ export class Losses {
   async load(): Promise<void> {
     await this.changes.load();
     await this.configurations.load();
+    await this.secrets.load();
   }
 
   /**
@@ -61,7 +73,13 @@ export class Losses {
     if (!isDisplaced && !lacksSequence(own, winner) && countMissing(own, winner) === 0) return undefined;
     const whole = this.wholeOf(element, node);
     const isSame = isSameConfiguration(element, parseXml(text));
-    this.unexamined.push({ own, winner, isDisplaced, whole: isSame ? undefined : whole });
+    this.unexamined.push({
+      own,
+      winner,
+      isDisplaced,
+      whole: isSame ? undefined : whole,
+      secrets: local.secrets?.secrets ?? [],
+    });
     return isSame ? undefined : changeOf(whole).id;
   }
 
@@ -83,16 +101,18 @@ export class Losses {
 
   /** Keep the lost changes one by one, and the whole configuration unless the journal has them all. */
   async examine(history: readonly JournalEntry[]): Promise<void> {
-    for (const { own, winner, isDisplaced, whole } of this.unexamined.splice(0)) {
+    for (const { own, winner, isDisplaced, whole, secrets } of this.unexamined.splice(0)) {
       const changes = isDisplaced ? [] : droppedFrom(history, own, winner);
+      this.secrets.add(secrets, changes);
       const isComplete = !isDisplaced && changes.length >= countMissing(own, winner);
       const isKept = this.configurations.entries.some((entry) => entry.configuration === whole?.configuration);
       const added = [
-        ...this.changes.add(changes),
+        ...this.changes.add(changes.map((change) => this.withSecretNames(change))),
         ...this.configurations.add(whole && !isComplete && !isKept ? [whole] : []),
       ];
       for (const entry of added) this.host.log('warning', droppedMessage(entry));
     }
+    await this.secrets.save();
     await this.changes.save();
     await this.configurations.save();
   }
@@ -128,7 +148,8 @@ const MAX_LISTED_OBJECTS = 5;
 const idsOfEntries = new WeakMap<JournalEntry, readonly string[]>();
 
 function objectsOf(entry: JournalEntry): Pick<DroppedChange, 'objects'> {
-  const ids = idsOfEntries.get(entry) ?? changedIds(entry.patch) ?? [];
+  const secrets = entry.secrets?.map(({ resource, name }) => `${resource}/${name}`);
+  const ids = idsOfEntries.get(entry) ?? secrets ?? changedIds(entry.patch) ?? [];
   idsOfEntries.set(entry, ids);
   if (ids.length === 0) return {};
   return {

@@ -79,6 +79,8 @@ export type Effect =
       readonly version: Version;
       readonly output: readonly string[] | undefined;
     }
+  /** Tell the client why its reply is withheld. */
+  | { readonly kind: 'delayed'; readonly job: Job; readonly reason: string }
   | { readonly kind: 'fail'; readonly client: number; readonly id: number; readonly error: CibError }
   | {
       readonly kind: 'notify';

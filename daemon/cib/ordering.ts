@@ -1,8 +1,9 @@
+import type { ProvisionalChanges } from '../../cib/document/provisional.js';
 import type { Request, Version } from '../../cib/operations/request.js';
 import type { Custodians } from '../../lib/store/custodians.js';
 import type { FencingState, Objection } from './replication/custody.js';
 import type { Received, WithoutSecrets } from './replication/events.js';
-import type { Provenance, ReplicaDocument } from './replication/message.js';
+import type { Provenance, ReplicaDocument, ReplicaState } from './replication/message.js';
 
 export const TICK_MS = 1000;
 
@@ -17,6 +18,8 @@ export interface Job {
   readonly now: number;
   /** The request replaces the local CIB with the cluster's. Clients cannot set this. */
   readonly isTakeover?: boolean;
+  /** The request carries an operator's acceptance of this partition, with this time. Clients cannot set this. */
+  readonly accepts?: number;
 }
 
 /** The client id of changes that no local client waits for. */
@@ -34,6 +37,8 @@ export type Entry =
       readonly established: boolean;
       /** Too few disks have stored the term, so configuration changes are provisional. */
       readonly isProvisional?: boolean;
+      /** The time of the acceptance that is in force. */
+      readonly acceptedAt?: number | undefined;
       /** A merge with another partition may undo the change. */
       readonly isDoubtful?: boolean;
     }
@@ -85,6 +90,7 @@ export interface DocumentState {
   readonly configurationTerm: number;
   /** The epoch without provisional changes. */
   readonly quorateEpoch: number;
+  readonly usedAcceptance: ReplicaState['usedAcceptance'];
   /** A change awaits confirmation. */
   readonly hasTrial: boolean;
   /** Identifies the other leases. */
@@ -120,14 +126,23 @@ export interface Ordering {
   noteFencing(state: FencingState): void;
   /** Absent nodes keep this partition from establishing a term, or would if it had quorum. */
   readonly hasObjection: boolean;
+  /** Why users' changes are provisional in spite of quorum, if they are. */
+  readonly provisional: ProvisionalChanges | undefined;
+  readonly isEstablished: boolean;
+  /** Changes of the configuration are postponed for the CIB managers of other members. */
+  readonly postponesChanges: boolean;
+  /** The local jobs that have not been delivered yet. */
+  readonly undelivered: readonly Job[];
   /** As the leader has announced it. */
   readonly hasQuorum: boolean;
-  /** Establish the term although absent nodes may have later changes. */
-  overrule(): void;
+  /** The time of this partition's acceptance, if it has one. */
+  readonly acceptedAt: number | undefined;
+  /** Every member raises `admin_epoch` with the first change after an acceptance. */
+  readonly defersAcceptance: boolean;
   /** A second has passed. */
   tick(): void;
-  /** This daemon is about to stop. */
-  leave(): void;
+  /** This daemon is about to stop. It resolves within a few ticks, when the peers no longer need it. */
+  leave(): Promise<void>;
   /** Whether the CIB manager of a node is in the cluster. */
   hasReplica(node: string): boolean;
   /** This node's name. */

@@ -1,9 +1,20 @@
 /** What decides, together with the version, which CIB wins when partitions merge. */
 import { hasResources } from '../../cib/document/empty.js';
+import type { Request } from '../../cib/operations/request.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Lineage } from '../../lib/store/entry.js';
-import { foundationOf, hadResources, withChange, withFoundation, withResources } from '../../lib/store/lineage.js';
-import type { Entry } from './ordering.js';
+import {
+  foundationOf,
+  hadResources,
+  usedAcceptanceOf,
+  withAcceptance,
+  withChange,
+  withFoundation,
+  withProvisionalChange,
+  withResources,
+} from '../../lib/store/lineage.js';
+import { ROLLBACK } from '../../lib/store/pending-confirmation.js';
+import type { RequestEntry } from './ordering.js';
 import type { Provenance } from './replication/message.js';
 
 export interface Rank {
@@ -13,7 +24,7 @@ export interface Rank {
 
 /** A request that has been performed. */
 interface Step {
-  readonly entry: Extract<Entry, { kind: 'request' }>;
+  readonly entry: RequestEntry;
   readonly term: number;
   /** The epoch before the request. */
   readonly epoch: number;
@@ -22,13 +33,26 @@ interface Step {
   readonly cib: Element;
 }
 
+/** Whether the cluster itself makes the request, and no user or agent. */
+export const isAutomatic = ({ origin }: Request): boolean =>
+  origin !== undefined && (origin.client === ROLLBACK || origin.client.startsWith('pacemaker-'));
+
+/** Whether a change of the configuration by this request is the first after an acceptance. */
+export const usesAcceptance = ({ lineage }: Rank, { acceptedAt = 0, job }: RequestEntry): boolean =>
+  acceptedAt > usedAcceptanceOf(lineage).time && !isAutomatic(job.request);
+
 /** @returns undefined if the rank is unchanged */
-export function rankAfter({ configurationTerm, lineage }: Rank, step: Step): Rank | undefined {
+export function rankAfter(rank: Rank, step: Step): Rank | undefined {
+  const { configurationTerm, lineage } = rank;
   const { entry, term, changesConfiguration } = step;
   // Provisional changes become final with the first write, of any kind, that has quorum.
   if (!changesConfiguration && (!entry.established || lineage.quorateEpoch === undefined)) return undefined;
-  const lastChanges = changesConfiguration ? recordChange(lineage.lastChanges, step) : lineage.lastChanges;
   const quorateEpoch = lineage.quorateEpoch ?? step.epoch;
+  let lastChanges = changesConfiguration ? recordChange(lineage.lastChanges, step) : lineage.lastChanges;
+  if (changesConfiguration && usesAcceptance(rank, entry))
+    lastChanges = withAcceptance(lastChanges, entry.acceptedAt ?? 0, Number(step.cib.get('admin_epoch')));
+  if (!entry.established && setsMarks(step) && !isAutomatic(entry.job.request))
+    lastChanges = withProvisionalChange(lastChanges, quorateEpoch);
   if (!entry.established) return { configurationTerm, lineage: { ...lineage, lastChanges, quorateEpoch } };
   const founds = configurationTerm === 0 && setsMarks(step);
   return {

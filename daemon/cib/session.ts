@@ -113,6 +113,10 @@ export class Session {
     this.queue(encodeFrame(FRAME.failed, id, writeError(error)));
   }
 
+  delayed(id: number, reason: string): void {
+    this.queue(encodeFrame(FRAME.delayed, id, reason));
+  }
+
   /** Notifications are not filtered, so a user under ACLs receives none. */
   event(frame: Buffer): void {
     if (this.state.kind === 'ready' && this.daemon.isUnrestricted(this.state.origin.user)) this.queue(frame);

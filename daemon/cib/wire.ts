@@ -2,6 +2,7 @@ import { deflateSync, inflateSync } from 'node:zlib';
 import type { Origin } from '../../cib/operations/request.js';
 import type { GroupProtocol } from '../../lib/clients/membership/messages.js';
 import { listOf, maybe, number, object, objectFor, text, type ValueOf, variants } from '../../lib/shape/shape.js';
+import { ACCEPTANCE } from '../../lib/store/custodians.js';
 import { REPLICA_MESSAGES, type ReplicaMessage } from './replication/message.js';
 
 /** Longer messages are compressed, which replicates a large CIB ten times faster. */
@@ -47,6 +48,8 @@ const UPDATE = object({
   origin: maybe(ORIGIN),
   /** In the client protocol's format. */
   request: text(),
+  /** The sender's acceptance. It counts only if its members are still the same. */
+  acceptance: maybe(ACCEPTANCE),
 });
 export type Update = ValueOf<typeof UPDATE>;
 

@@ -66,6 +66,7 @@ export const CODES = {
   'name-differs': ['configuration', 'warning'],
   'commit-unconfirmed': ['configuration', 'warning'],
   'rollback-failed': ['configuration', 'error'],
+  'changes-provisional': ['configuration', 'warning'],
   'change-dropped': ['configuration', 'warning'],
   'permission-invalid': ['configuration', 'warning'],
 

@@ -28,7 +28,7 @@ const RETRY_MS = 200;
 const refusal = (text: string): CibError => new CibError('EPERM', text);
 
 /**
- * Confirms the missing nodes as fenced, gives quorum to the others, and makes their configuration final.
+ * Confirms the missing nodes as fenced, gives quorum to the others, and accepts their configuration.
  * @throws CibError
  */
 export async function unblockQuorum(unblocking: Unblocking): Promise<void> {

@@ -24,6 +24,8 @@ export const FRAME = {
   done: 19,
   failed: 20,
   event: 21,
+  /** Why a request's reply is delayed, as text for the user. */
+  delayed: 22,
 } as const;
 
 export type FrameKind = (typeof FRAME)[keyof typeof FRAME];

@@ -22,3 +22,9 @@ export const RELEASE_WITHOUT_ADVICE = '0.9.0';
 
 /** @param build a version, or the id of a build */
 export const ignoresAdvice = (build: string): boolean => build.startsWith(RELEASE_WITHOUT_ADVICE);
+
+/** The field of a CIB manager's report that 0.9.0 omits. It orders two accepted CIBs by `admin_epoch` and terms alone. */
+export const KNOWS_ACCEPTANCES = 'usedAcceptance';
+
+/** Below this protocol version, no change raises `admin_epoch` for an acceptance, and no stop hands custody over. */
+export const CUSTODY_PROTOCOL = 6;

@@ -3,6 +3,7 @@ import { unpack } from '../../cib/cluster/unpack.js';
 import type { Wait } from '../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../cib/cluster/waits/waits.js';
 import { WAIT_ATTRIBUTE } from '../../cib/document/blocks.js';
+import { PROVISIONAL_CHANGES } from '../../cib/document/provisional.js';
 import { HELD } from '../../cib/merge/holds.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { CibError } from '../../cib/result/error.js';
@@ -21,11 +22,13 @@ const hasJoined = (state: Element): boolean =>
   isMember(state) && (state.has('remote_node') || (isControllerOnline(state) && state.get('join') === 'member'));
 
 async function mayBeWaiting(client: CibClient): Promise<boolean> {
-  const [[root] = [], states = [], operations = [], holds = []] = await Promise.all(
-    ['/cib', STATES, OPERATIONS, HOLDS].map((path) => findElements(client, path, true)),
+  const [[root] = [], states = [], operations = [], holds = [], notices = []] = await Promise.all(
+    ['/cib', STATES, OPERATIONS, HOLDS, `/cib/status/${PROVISIONAL_CHANGES}`].map((path) =>
+      findElements(client, path, true),
+    ),
   );
   return (
-    operations.length + holds.length > 0 ||
+    operations.length + holds.length + notices.length > 0 ||
     !isTrue(root?.get('have-quorum')) ||
     !states.some(({ id }) => id === root?.get('dc-uuid')) ||
     states.some((state) => !hasJoined(state) || state.has(WAIT_ATTRIBUTE))

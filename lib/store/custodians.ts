@@ -2,7 +2,15 @@
 import { type Files, replaceFile } from '../os/fs/files.js';
 import { tryParseJson } from '../os/json.js';
 import { fits } from '../shape/check.js';
-import { listOf, number, object, type ValueOf } from '../shape/shape.js';
+import { flag, listOf, maybe, number, object, type ValueOf } from '../shape/shape.js';
+
+/** An operator lets these members go on without the other nodes. */
+export const ACCEPTANCE = object({
+  /** In Unix milliseconds. */
+  time: number(),
+  nodes: listOf(number()),
+});
+export type Acceptance = ValueOf<typeof ACCEPTANCE>;
 
 export const CUSTODIANS = object({
   /** The latest term that this node knows to have been established. */
@@ -11,6 +19,10 @@ export const CUSTODIANS = object({
   nodes: listOf(number()),
   /** The members of each later term, which may have been established without this node's knowledge. */
   attempts: listOf(listOf(number())),
+  /** Custody has been handed to all configured nodes, or may have been, so a clean stop removes no node. */
+  isHandedOver: maybe(flag()),
+  /** This node's own. Peers do not adopt it. */
+  acceptance: maybe(ACCEPTANCE),
 });
 export type Custodians = ValueOf<typeof CUSTODIANS>;
 

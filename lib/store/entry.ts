@@ -61,6 +61,8 @@ export interface JournalEntry {
   readonly endsTerm?: boolean;
   /** Instead of a patch, a whole CIB without status that a merge has dropped. */
   readonly configuration?: string;
+  /** For a dropped change: the secrets that it has set, whose values this node still keeps. */
+  readonly secrets?: readonly { readonly resource: string; readonly name: string }[];
 }
 
 /** The schema that a change has selected, if it has. */

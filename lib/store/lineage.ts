@@ -11,6 +11,11 @@ const FOUNDED_AT = '#founded-at';
 const FOUNDED_ON = '#founded-on';
 /** The configuration has had a resource, even if it has none now. */
 const HAD_RESOURCES = '#had-resources';
+/** The time of the last acceptance that a change has used, and the `admin_epoch` that the change got. */
+const ACCEPTED_AT = '#accepted-at';
+const ACCEPTED_AS = '#accepted-as';
+/** The `quorateEpoch` of the last period in which a user or an agent has made a provisional change. */
+const CHANGED_SINCE = '#changed-since';
 /** `#term NUMBER ID`: how many changes users have made in that term. */
 const TERM = '#term ';
 /** `#file DIGEST`: the epoch of a configuration that an operator put on disk. */
@@ -43,6 +48,27 @@ export function foundationOf({ lastChanges }: Lineage): { time: number; epoch: n
   const epoch = lastChanges[FOUNDED_ON];
   return time === undefined || epoch === undefined ? undefined : { time, epoch };
 }
+
+export const withAcceptance = (changes: Changes, time: number, adminEpoch: number): Changes => ({
+  ...changes,
+  [ACCEPTED_AT]: time,
+  [ACCEPTED_AS]: adminEpoch,
+});
+
+/** Both are 0 if no change has used an acceptance. */
+export const usedAcceptanceOf = ({ lastChanges }: Lineage): { time: number; adminEpoch: number } => ({
+  time: lastChanges[ACCEPTED_AT] ?? 0,
+  adminEpoch: lastChanges[ACCEPTED_AS] ?? 0,
+});
+
+export const withProvisionalChange = (changes: Changes, quorateEpoch: number): Changes => ({
+  ...changes,
+  [CHANGED_SINCE]: quorateEpoch,
+});
+
+/** Whether a change by a user or an agent is among the provisional ones. */
+export const hasProvisionalChange = ({ lastChanges, quorateEpoch, isEdited }: Lineage): boolean =>
+  quorateEpoch !== undefined && (isEdited === true || lastChanges[CHANGED_SINCE] === quorateEpoch);
 
 export const areRelated = (a: Lineage, b: Lineage): boolean => foundationOf(a)?.time === foundationOf(b)?.time;
 

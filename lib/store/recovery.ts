@@ -17,7 +17,7 @@ import type { JournalEntry, Lineage } from './entry.js';
 import { type ReadSegment, readSegments } from './journal.js';
 import { adoptFile, type Predecessor } from './offline-edit.js';
 import { decodeEntry, RECORD, readTerm } from './record.js';
-import { isSecretSetName, readSecretSet, type SecretSet, secretSetName } from './secret-sets.js';
+import { DROPPED_SECRETS, isSecretSetName, readSecretSet, type SecretSet, secretSetName } from './secret-sets.js';
 
 /** The CIB as it was when the daemon stopped or crashed. */
 export interface Recovered {
@@ -83,7 +83,7 @@ export async function recover(files: Files, directory: string, boot: string, log
   const candidate = current ?? (await readBackup(store));
   const digest = current?.intact ? current.digest : undefined;
   const result = candidate && (await catchUp(store, candidate, segments));
-  const secretFiles = names.filter(isSecretSetName);
+  const secretFiles = names.filter((name) => isSecretSetName(name) && name !== secretSetName(DROPPED_SECRETS));
   if (!result) {
     if (!candidate)
       log(sequence > 0 ? 'warning' : 'notice', `No usable CIB in ${directory}: starting with an empty CIB`);

@@ -21,6 +21,9 @@ const FILE = object({ checksum: number(), secrets: STORED_SECRETS });
 
 export const secretSetName = (id: string): string => `secrets-${id}`;
 
+/** The id of the file with the values that merges have dropped. No revision names it. */
+export const DROPPED_SECRETS = 'dropped';
+
 /** Includes the temporary file of an interrupted write. */
 export const isSecretSetName = (name: string): boolean => name.startsWith(secretSetName(''));
 

@@ -98,13 +98,13 @@ export const progressText = (cluster: Cluster, elapsedMs: number, given?: string
 
 /** What the cluster is waiting for, with the way out. */
 export function awaitedLines(cluster: Cluster): string[] {
-  const waits = waitsOf(cluster, { isLive: true });
+  const waits = waitsOf(cluster, { isLive: true }).filter(({ kind }) => kind !== 'provisional');
   return waits.length > 0 || isSettled(cluster) ? waitLines(waits) : [`Waiting for ${scheduledText(cluster)}`];
 }
 
 /** The longest-running operation, or else whatever keeps operations from beginning. */
 function awaitedText(cluster: Cluster): string | undefined {
-  const waits = waitsOf(cluster).filter(({ kind }) => kind !== 'hold');
+  const waits = waitsOf(cluster).filter(({ kind }) => kind !== 'hold' && kind !== 'provisional');
   const operations = waits.filter(({ kind }) => kind === 'operation');
   // Actions that are runnable need neither quorum nor a pending node.
   const ignored = pendingActions(cluster).length > 0 ? ['quorum', 'corosync-only'] : [];

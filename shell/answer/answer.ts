@@ -30,6 +30,8 @@ export class AnswerBuilder {
   isFailedChange = false;
   /** Why a change of this line may still be lost. */
   unstored: string | undefined;
+  /** A write of this line has failed, but may be in effect. */
+  isUncertain = false;
   /** The result is searched for secrets, like the rest of the document. The library's own results are data. */
   isResultText = false;
   private cause: Reason = 'failed';
@@ -58,6 +60,7 @@ export class AnswerBuilder {
   /** A non-zero exit status is not always an error: a plan uses one to signal pending changes. */
   private messageOf(code: number, ok: boolean): string {
     if (this.unstored !== undefined && code === EXIT_FAILED_CHANGE) return 'The change may still be lost';
+    if (this.isUncertain && code === EXIT_FAILED_CHANGE) return 'The change may be in effect';
     return this.isFailedChange ? 'The change did not work' : exitCode(ok ? 0 : code).description;
   }
 

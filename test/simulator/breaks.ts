@@ -16,6 +16,7 @@ export interface Break extends Edit {
   readonly name: string;
   /** Which simulation finds it. */
   readonly story:
+    | 'acceptance'
     | 'engine'
     | 'cib'
     | 'consent'
@@ -1315,8 +1316,8 @@ export const BREAKS: readonly Break[] = [
     name: 'CIB: only sequence numbers show dropped changes',
     story: 'operator',
     file: 'daemon/cib/rank.js',
-    from: "client.startsWith('pacemaker-')",
-    to: 'true',
+    from: "|| client.startsWith('pacemaker-')",
+    to: '|| true',
     violation: /a losing configuration is kept and announced/,
     seed: 14,
   },

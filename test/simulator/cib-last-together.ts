@@ -11,6 +11,7 @@ export interface Memory {
   readonly nodes: readonly number[];
 }
 
+const ALL = [1, 2, 3];
 const MAJORITY = 2;
 
 export class LastTogether {
@@ -26,9 +27,12 @@ export class LastTogether {
     this.regroup();
   }
 
-  /** A node that stops cleanly no longer counts, unless it is the last. */
+  /** A node that stops cleanly no longer counts, unless it leaves too few for a majority. Then all nodes count. */
   stop(id: number, isClean: boolean): void {
-    for (const each of isClean && this.running.size > 1 ? this.running : []) {
+    const handsOver = isClean && this.running.size === MAJORITY && !this.isProvisional;
+    const everyone = { period: ++this.periods, nodes: ALL };
+    for (const each of handsOver ? this.running : []) this.memories.set(each, everyone);
+    for (const each of isClean && !handsOver && this.running.size > 1 ? this.running : []) {
       const memory = this.memories.get(each);
       if (memory) this.memories.set(each, { ...memory, nodes: memory.nodes.filter((node) => node !== id) });
     }

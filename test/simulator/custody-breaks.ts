@@ -11,7 +11,19 @@ const losing = (name: string, from: string, to: string, file = CUSTODY): Break =
   violation: /no acknowledged change is lost/,
 });
 
+const dropping = (name: string, file: string, from: string, to: string): Break => ({
+  name: `acceptance: ${name}`,
+  story: 'acceptance',
+  file: `daemon/cib/${file}.js`,
+  from,
+  to,
+  violation: /only a change after an acceptance drops acknowledged changes/,
+});
+
 export const CUSTODY_BREAKS: readonly Break[] = [
+  dropping('it decides at once', 'acceptance', "? 'bump' : 'noop'", "? 'bump' : 'bump'"),
+  dropping('a rollback uses it', 'rank', 'origin.client === ROLLBACK ||', ''),
+  dropping('terms order two accepted sides', 'replication/choose', 'byAcceptance(a, b) ||', ''),
   { ...losing('any partition with quorum is final', '!this.fencing.isEnabled ||', 'true ||'), isQuick: true },
   losing('half of the nodes need no fencing', '2 * absent.length < set.length', '2 * absent.length <= set.length'),
   losing('a restarted node goes on after a fencing', '!this.isWitness ||', ''),

@@ -23,8 +23,10 @@ export const setting = (name: string | number): Request => ({
 /**
  * `always`: every partition has quorum, as with `two_node`, or after an operator's override.
  * `device`: a quorum device gives it to the partition of one running node, as its last man standing does.
+ * `majority`: most nodes have it, including those whose daemons are stopped.
+ * `overridden`: the configuration asks for a majority, but an operator lowers the expected votes of every partition.
  */
-export type Quorum = 'always' | 'device';
+export type Quorum = 'always' | 'device' | 'majority' | 'overridden';
 
 interface Machine {
   readonly engine: Host;
@@ -52,7 +54,11 @@ export class Minorities {
     const nodes = this.ids.map((id) => ({ id, name: `node${id}` }));
     const favourite = () => Math.min(...this.running.keys());
     this.membership = new FakeMembership(this.timeline, random, nodes, {
-      isQuorate: (members) => quorum === 'always' || members.some(({ id }) => id === favourite()),
+      isQuorate: (members) =>
+        quorum === 'majority'
+          ? 2 * members.length > size
+          : quorum !== 'device' || members.some(({ id }) => id === favourite()),
+      hasDevice: quorum === 'always' || quorum === 'device',
     });
     for (const id of this.ids) {
       this.disks.set(id, new Disk());
@@ -165,7 +171,7 @@ export class CustodyStory extends Minorities {
 
   constructor(seed: number) {
     const random = new Random(seed);
-    super(random, random.pick([2, 2, 2, 3, 4, 5]), random.pick(['always', 'device']));
+    super(random, random.pick([2, 2, 2, 3, 4, 5]), random.pick(['always', 'device', 'majority', 'overridden']));
     this.sides = [this.ids];
   }
 
@@ -197,7 +203,7 @@ export class CustodyStory extends Minorities {
     else if (what < 0.76 && machine.cib) for (const other of lost) this.fence(id, other);
     else if (what < 0.9) this.record(id, id, 'member');
     else if (what < 0.95) this.powerOff(id);
-    else void this.stop(id);
+    else for (const each of this.random.chance(0.3) ? side : [id]) void this.stop(each);
   }
 
   async play(steps = 80): Promise<void> {

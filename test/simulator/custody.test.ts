@@ -1,5 +1,6 @@
 import t from 'tap';
 import { parseXml } from '../../cib/xml/parse.js';
+import { ACCEPT, AcceptanceStory } from './acceptance-story.js';
 import { CustodyStory, Minorities, setting } from './custody-story.js';
 import { Random } from './random.js';
 import { FIRST_SEED as FIRST, simulationSeeds } from './seeds.js';
@@ -28,6 +29,19 @@ async function split(properties: Record<string, string> = {}) {
 t.test('no acknowledged change is lost, whichever partitions have quorum', async (t) => {
   for (let seed = FIRST; seed < FIRST + SEEDS; seed++) {
     const story = new CustodyStory(seed);
+    try {
+      await story.play();
+    } catch (error) {
+      t.fail(`SEED=${seed}: ${(error as Error).message}`, { told: story.told });
+      return;
+    }
+  }
+  t.pass(`seeds ${FIRST} to ${FIRST + SEEDS - 1}`);
+});
+
+t.test('an acceptance drops acknowledged changes only if it is the latest that a change has used', async (t) => {
+  for (let seed = FIRST; seed < FIRST + SEEDS; seed++) {
+    const story = new AcceptanceStory(seed);
     try {
       await story.play();
     } catch (error) {
@@ -112,7 +126,7 @@ t.test('the node that stopped last can go on alone, and the other only by force'
     code: 'cib_save',
     message: /until node1 returns.*crm cib accept/,
   });
-  t.match(await nodes.answer(2, { operation: 'bump', options: { overrulesAbsent: true } }), SUCCESS);
+  t.match(await nodes.answer(2, ACCEPT), SUCCESS);
   t.match(await nodes.answer(2, setting('d')), SUCCESS);
   await nodes.gather();
   for (const text of await nodes.texts()) t.match(text, 'set-d"', 'the accepted configuration wins');

@@ -149,6 +149,8 @@ export interface FakeMembershipOptions {
   readonly latency?: number;
   /** Whether these nodes are quorate; by default, a majority is. */
   readonly isQuorate?: (members: readonly Member[]) => boolean;
+  /** Whether the configuration names a quorum device; by default, if `isQuorate` is given. */
+  readonly hasDevice?: boolean;
 }
 
 /**
@@ -167,19 +169,28 @@ export class FakeMembership {
   private missedSince = new Map<string, number>();
   private readonly latency: number;
   private readonly lag: (() => number) | undefined;
+  private readonly values: Readonly<Record<string, string>>;
   private readonly isQuorate: (members: readonly Member[]) => boolean;
 
   constructor(
     private readonly timeline: Timeline,
     private readonly random: Random,
     private readonly nodes: readonly Member[],
-    { detection = 500, stall = 0, latency = 2, synchronisation, isQuorate }: FakeMembershipOptions = {},
+    {
+      detection = 500,
+      stall = 0,
+      latency = 2,
+      synchronisation,
+      isQuorate,
+      hasDevice = isQuorate !== undefined,
+    }: FakeMembershipOptions = {},
   ) {
     this.sides = [new Set(nodes.map(({ id }) => id))];
     this.detection = detection;
     this.stall = stall;
     this.latency = latency;
     this.lag = synchronisation === undefined ? undefined : () => random.next() ** 2 * synchronisation;
+    this.values = { 'totem.cluster_name': 'simulated', ...(hasDevice && { 'quorum.device.model': 'net' }) };
     this.isQuorate = isQuorate ?? (({ length }) => length > nodes.length / 2);
   }
 
@@ -258,7 +269,7 @@ export class FakeMembership {
       },
       onView: (listener) => void client.views.push(listener),
       onClosed: (listener) => void client.ends.push(listener),
-      value: async (key) => (key === 'totem.cluster_name' ? 'simulated' : undefined),
+      value: async (key) => this.values[key],
       nodes: async () => [...this.nodes],
       join: async (name, listener) => this.join(node, client, name, listener),
       close: () => {

@@ -11,6 +11,7 @@ type Exhaustive = typeof import('../daemon/cib/replication/exhaustive.js');
 type Operators = typeof import('./cib-operator-story.js');
 type Promises = typeof import('../promises/mutant-run.js');
 type Custodies = typeof import('./custody-story.js');
+type Acceptances = typeof import('./acceptance-story.js');
 type Cibs = typeof import('./cib-story.js');
 
 /**
@@ -70,6 +71,10 @@ async function playerOf({ story, scenario }: Break, query: string): Promise<(see
   if (story === 'custody') {
     const { CustodyStory }: Custodies = await import(`./custody-story.js${query}`);
     return (seed) => new CustodyStory(seed).play();
+  }
+  if (story === 'acceptance') {
+    const { AcceptanceStory }: Acceptances = await import(`./acceptance-story.js${query}`);
+    return (seed) => new AcceptanceStory(seed).play();
   }
   if (story === 'cib') {
     const { CibStory }: Cibs = await import(`./cib-story.js${query}`);

@@ -16,6 +16,8 @@ export interface Wait {
     | 'join'
     | 'operation'
     | 'load'
+    /** Absent nodes keep the changes of the configuration from becoming final. */
+    | 'provisional'
     /** The hold of a restart or removal whose command has died. */
     | 'hold';
   /** Completes "waiting for", e.g. `start of web on n1`. */

@@ -8,6 +8,7 @@ import { unblockRemedy } from './alone.js';
 import { abandonedHolds } from './holds.js';
 import { nodeWaits } from './nodes.js';
 import { delaysOf, operationWaits } from './operations.js';
+import { provisionalWaits } from './provisional.js';
 import { timing, type Wait } from './wait.js';
 
 export interface WaitOptions {
@@ -30,7 +31,12 @@ export function waitsOf(cluster: Cluster, { isLive = false, program = 'crm' }: W
     return { kind: 'peer', subject: `an answer from ${wait.nodes.join(', ')}`, detail: `${text}.`, remedy: release };
   });
   // Only a DC records quorum and the states of nodes.
-  if (isLive && !cluster.dc) return [...(peers.length > 0 ? peers : [ELECTION]), ...operationWaits(cluster)];
+  if (isLive && !cluster.dc)
+    return [
+      ...(peers.length > 0 ? peers : [ELECTION]),
+      ...provisionalWaits(cluster.cib, program),
+      ...operationWaits(cluster),
+    ];
   if (states.length === 0) return [];
   const delays = delaysOf(cluster);
   return [
@@ -38,6 +44,7 @@ export function waitsOf(cluster: Cluster, { isLive = false, program = 'crm' }: W
     ...quorumWaits(cluster, program),
     ...delays.flatMap((delay) => timerWait(cluster, delay, program) ?? []),
     ...nodeWaits(cluster, delays, program),
+    ...provisionalWaits(cluster.cib, program),
     ...operationWaits(cluster),
     ...delays.filter(({ kind }) => kind === 'load').map((delay) => loadWait(cluster, delay)),
     ...abandonedHolds(cluster, program),

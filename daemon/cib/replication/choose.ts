@@ -1,4 +1,5 @@
 import { invariant } from '../../../lib/os/invariant.js';
+import { KNOWS_ACCEPTANCES } from '../../../lib/os/previous-release.js';
 import type { ReplicaState } from './message.js';
 
 type Report = readonly [member: string, state: ReplicaState];
@@ -19,6 +20,20 @@ export function chooseDocument(states: ReadonlyMap<string, ReplicaState>): strin
   });
   return best(finalists, (a, b) => compareHistories(a, b) || within(a, b))[0];
 }
+
+/** 0.9.0 reports no acceptance, and all members must choose alike. */
+const knowAcceptances = (states: readonly ReplicaState[]): boolean =>
+  states.every((state) => state[KNOWS_ACCEPTANCES] !== undefined);
+
+/** Whether an acceptance has given this member up. Its terms then say nothing about the winner's custodians. */
+export const isGivenUp = (state: ReplicaState, winner: ReplicaState, states: readonly ReplicaState[]): boolean =>
+  knowAcceptances(states) && (state.usedAcceptance?.time ?? 0) < (winner.usedAcceptance?.time ?? 0);
+
+/** 0 unless an acceptance has set the present `admin_epoch`. */
+const acceptedAt = ({ usedAcceptance, version }: ReplicaState): number =>
+  usedAcceptance?.adminEpoch === version.adminEpoch ? usedAcceptance.time : 0;
+
+const compareAcceptances: Order = (a, b) => (acceptedAt(a) && acceptedAt(b) ? acceptedAt(a) - acceptedAt(b) : 0);
 
 /**
  * Chooses the running partition whose status outlives its configuration. The winner's own status may be empty or stale,
@@ -71,7 +86,7 @@ const compareHistories: Order = (a, b) =>
 
 /**
  * The criteria, in order:
- * 1. `admin_epoch`, as in Pacemaker.
+ * 1. `admin_epoch`, as in Pacemaker. If acceptances have set both, the later acceptance.
  * 2. The term, then the epoch, of the last configuration change made with quorum. A later term has seen everything
  *    that a majority acknowledged in earlier ones, however many changes an isolated node has made.
  * 3. The partition that had quorum last, so that a returning node brings back no revoked ticket.
@@ -84,7 +99,9 @@ const compareHistories: Order = (a, b) =>
  */
 function orderWithinHistory(states: readonly ReplicaState[]): Order {
   const copies = (state: ReplicaState) => states.filter(({ digest }) => digest === state.digest).length;
+  const byAcceptance: Order = knowAcceptances(states) ? compareAcceptances : () => 0;
   return (a, b) =>
+    byAcceptance(a, b) ||
     a.version.adminEpoch - b.version.adminEpoch ||
     a.configurationTerm - b.configurationTerm ||
     a.quorateEpoch - b.quorateEpoch ||

@@ -1,12 +1,14 @@
-import type { Custodians } from '../../../lib/store/custodians.js';
+import type { Acceptance, Custodians } from '../../../lib/store/custodians.js';
 
-/** What the CIB says about fencing. */
+/** What the CIB says about fencing, and about the absent nodes that were given up. */
 export interface FencingState {
   readonly isEnabled: boolean;
   /** The cluster fences a lost node by itself. It does not in maintenance mode. */
   readonly isAutomatic: boolean;
   /** The nodes that the DC has recorded as fenced or shut down. */
   readonly down: readonly number[];
+  /** The time of the last acceptance that a change has used. */
+  readonly usedAcceptance?: number;
 }
 
 /** Why a partition with quorum must not establish its term. */
@@ -33,6 +35,8 @@ const isSameSet = (a: Nodes, b: Nodes): boolean => a.length === b.length && with
 const distinct = (sets: readonly Nodes[]): Nodes[] =>
   sets.filter((set, at) => sets.findIndex((other) => isSameSet(set, other)) === at);
 
+const handedOver = (applies: unknown): Pick<Custodians, 'isHandedOver'> => (applies ? { isHandedOver: true } : {});
+
 /**
  * Decides whether a partition may succeed the last established term: it needs more than half of that term's members,
  * or half of them and the fencing of the others. docs/design/replication.md has the argument.
@@ -47,15 +51,27 @@ export class Custody {
   private witnessed: number | undefined;
   /** A member of the last round can do what this one cannot: establish the term after a fencing. */
   private knowsWitness = false;
-  private isOverruled = false;
+  /** An operator has given up what the absent nodes may have. It lasts until the members change. */
+  acceptance: Acceptance | undefined;
+  /** Replaced at each change, never modified. */
+  custodians: Custodians | undefined;
   /** This daemon is stopping, so it can no longer become the last custodian. */
   private hasLeft = false;
 
-  /** @param custodians replaced at each change, never modified */
   constructor(
     private readonly self: number,
-    public custodians: Custodians | undefined,
-  ) {}
+    stored: Custodians | undefined,
+  ) {
+    if (!stored) return;
+    const { acceptance, ...custodians } = stored;
+    this.acceptance = acceptance;
+    this.custodians = custodians;
+  }
+
+  get stored(): Custodians | undefined {
+    const { custodians, acceptance } = this;
+    return custodians && acceptance ? { ...custodians, acceptance } : custodians;
+  }
 
   get isWitness(): boolean {
     return this.witnessed !== undefined && this.witnessed === this.custodians?.term;
@@ -66,15 +82,24 @@ export class Custody {
     this.longDown = within(this.longDown, fencing.down);
   }
 
-  /** An operator accepts the loss of what the absent nodes may have. This lasts until a term is established. */
-  overrule(): void {
-    this.isOverruled = true;
+  /** @returns whether the acceptance is that of these members */
+  accept(acceptance: Acceptance, present: Nodes): boolean {
+    if (!isSameSet(acceptance.nodes, present)) return false;
+    if (acceptance.time > (this.acceptance?.time ?? 0)) this.acceptance = acceptance;
+    return true;
+  }
+
+  /** A change has used the acceptance, so this CIB outranks those of the absent nodes. */
+  private get isOverruled(): boolean {
+    return this.acceptance !== undefined && this.acceptance.time === this.fencing.usedAcceptance;
   }
 
   objection(present: Nodes): Objection | undefined {
     if (!this.fencing.isEnabled || this.isOverruled) return undefined;
     const { custodians, configured } = this;
     if (!custodians && !configured) return { absent: [], isFenceable: false, awaitsFencing: false };
+    if (this.lacksHeirs(present))
+      return { absent: without(configured ?? [], present), isFenceable: false, awaitsFencing: false };
     const sets = custodians ? [custodians.nodes, ...custodians.attempts] : [configured ?? []];
     const objections = sets.flatMap((set) => this.objectionOf(within(set, configured ?? set), present) ?? []);
     if (objections.length === 0) return undefined;
@@ -83,6 +108,13 @@ export class Custody {
       isFenceable: objections.every(({ isFenceable }) => isFenceable),
       awaitsFencing: objections.every(({ awaitsFencing }) => awaitsFencing),
     };
+  }
+
+  /** After a handover, not even half of the nodes may go on, so the terms of those that stay are no attempts. */
+  private lacksHeirs(present: Nodes): boolean {
+    const { custodians, configured } = this;
+    if (!custodians?.isHandedOver || !configured) return false;
+    return 2 * within(configured, present).length <= configured.length;
   }
 
   private objectionOf(set: Nodes, present: Nodes): Objection | undefined {
@@ -98,19 +130,27 @@ export class Custody {
     return { absent: unfenced, isFenceable, awaitsFencing: isFenceable && isAutomatic };
   }
 
-  /** A term begins. Peers can establish it as soon as this node has stored it. */
-  attempt(present: Nodes): void {
+  /**
+   * A term begins. Peers can establish it as soon as this node has stored it.
+   * @param heirs its custodians, if it is a handover
+   */
+  attempt(present: Nodes, heirs?: Nodes): void {
+    if (this.acceptance && !isSameSet(this.acceptance.nodes, present)) this.acceptance = undefined;
     const { custodians } = this;
     if (!custodians) return;
     const { nodes, attempts } = custodians;
-    const isHopeless = 2 * within(nodes, present).length < nodes.length;
-    if (isHopeless || [nodes, ...attempts].some((set) => isSameSet(set, present))) return;
-    this.custodians = { ...custodians, attempts: [...attempts, present] };
+    if (2 * within(nodes, present).length < nodes.length || this.lacksHeirs(present)) return;
+    const next = heirs ?? present;
+    const isKnown = [nodes, ...attempts].some((set) => isSameSet(set, next));
+    this.custodians = { ...custodians, attempts: isKnown ? attempts : [...attempts, next], ...handedOver(heirs) };
   }
 
-  /** Learn what the members of a round know. */
-  adopt(reports: readonly CustodyReport[]): void {
-    const known = [this, ...reports].flatMap(({ custodians }) => custodians ?? []);
+  /**
+   * Learn what the members of a round know.
+   * @param isGivenUp this node's own record belongs to a configuration that an acceptance has dropped
+   */
+  adopt(reports: readonly CustodyReport[], isGivenUp = false): void {
+    const known = (isGivenUp ? reports : [this, ...reports]).flatMap(({ custodians }) => custodians ?? []);
     if (known.length === 0 || reports.length === 0) return;
     const term = Math.max(...known.map((each) => each.term));
     this.knowsWitness = reports.some(({ custodians, isWitness }) => isWitness && custodians?.term === term);
@@ -119,15 +159,15 @@ export class Custody {
       term,
       nodes: latest.map(({ nodes }) => nodes).reduce(within),
       attempts: distinct(latest.flatMap(({ attempts }) => attempts)),
+      ...handedOver(latest.some(({ isHandedOver }) => isHandedOver)),
     };
   }
 
-  established(term: number, present: Nodes): void {
+  established(term: number, present: Nodes, heirs?: Nodes): void {
     if (this.witnessed === term) return;
     this.witnessed = term;
-    this.isOverruled = false;
     this.longDown = this.fencing.down;
-    this.custodians = { term, nodes: present, attempts: [] };
+    this.custodians = { term, nodes: heirs ?? present, attempts: [], ...handedOver(heirs) };
     if (this.hasLeft && present.length > 1) this.remove(this.self);
   }
 
@@ -143,7 +183,7 @@ export class Custody {
   }
 
   private remove(node: number): void {
-    if (!this.custodians) return;
+    if (!this.custodians || this.custodians.isHandedOver) return;
     const { term, nodes, attempts } = this.custodians;
     const rest = (set: Nodes): Nodes => without(set, [node]);
     // Its peers may not have received the CIB yet, so the last custodian remains one.

@@ -8,6 +8,8 @@ import type { Conditions } from './term.js';
 export interface Change<Update> extends Conditions {
   readonly update: Update;
   readonly from: GroupMember;
+  /** The time of the update's acceptance, if that is in force. */
+  readonly acceptedAt?: number | undefined;
 }
 
 /** The CIB that has won a round. */
@@ -42,10 +44,8 @@ export type ReplicationEvent<Update> =
   /** A second has passed. */
   | { readonly kind: 'tick' }
   /** This daemon is about to stop. */
-  | { readonly kind: 'leave' }
+  | { readonly kind: 'leave'; readonly voters?: readonly number[] | undefined }
   | { readonly kind: 'fencing'; readonly state: FencingState }
-  /** An operator wants the term established, whatever absent nodes may hold. */
-  | { readonly kind: 'overrule' }
   /** The ids of the configured nodes. */
   | { readonly kind: 'configured'; readonly nodes: readonly number[] };
 

@@ -47,6 +47,8 @@ const REPLICA_STATE = object({
   configurationTerm: number(),
   /** The epoch without provisional changes. */
   quorateEpoch: number(),
+  /** The last acceptance that a change has used, or zeros. 0.9.0 omits it. */
+  usedAcceptance: maybe(object({ time: number(), adminEpoch: number() })),
   /** A change awaits confirmation. */
   hasTrial: flag(),
   /** Identifies its other leases. Absent if its build knows none. */
@@ -114,8 +116,8 @@ export const REPLICA_MESSAGES = {
   /** Requests each synchronised replica's digest at this position in the message order. */
   audit: {},
   digest: { sequence: number(), digest: text() },
-  /** The sender is shutting down, so peers need not wait for it. */
-  leaving: {},
+  /** The sender is shutting down, so peers need not wait for it. `voters` lists the configured nodes if quorum needs a majority of them. */
+  leaving: { voters: maybe(listOf(number())) },
   /** All changes up to `sequence` are on the sender's disk. */
   stored: { sequence: number() },
 };

@@ -1,10 +1,11 @@
 import { type GroupMember, type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
 import { invariant } from '../../../lib/os/invariant.js';
-import type { Custodians } from '../../../lib/store/custodians.js';
+import type { Acceptance, Custodians } from '../../../lib/store/custodians.js';
 import { Audit, type Digest } from './audit.js';
-import { Custody, type CustodyReport } from './custody.js';
+import { Custody, type CustodyReport, type Objection } from './custody.js';
 import { RequiredDisks } from './disks.js';
 import type { Change, Description, ReplicationEffect, ReplicationEvent } from './events.js';
+import { Handover } from './handover.js';
 import { Members } from './members.js';
 import { Merges } from './merges.js';
 import type { Presence, ReplicaDocument, ReplicaMessage } from './message.js';
@@ -31,8 +32,14 @@ export class Replication<Update> {
   private readonly custody: Custody;
   /** What the last round's members knew. It applies once this replica holds their CIB. */
   private reports: CustodyReport[] = [];
+  private isGivenUp = false;
+  private readonly handover = new Handover();
+  /** The custodians of the present term, if it is a handover. */
+  private heirs: readonly number[] | undefined;
+  /** This replica's notice of its stop is in flight, and may begin a handover. */
+  private isLeaving = false;
   private storedCustodians: string | undefined;
-  private isEstablished = false;
+  private wasEstablished = false;
   /** Quorum and membership as the local cluster layer reports them. The leader broadcasts its view. */
   private presence: Presence = { quorate: false, nodes: [] };
   /** The last term that allowed changes while this replica was synchronised; 0 if none has since it started. */
@@ -60,6 +67,7 @@ export class Replication<Update> {
     private sequence: number,
     term: number,
     custodians?: Custodians,
+    private readonly acceptanceOf: (update: Update) => Acceptance | undefined = () => undefined,
   ) {
     this.custody = new Custody(self.node, custodians);
     this.storedCustodians = JSON.stringify(custodians);
@@ -87,6 +95,36 @@ export class Replication<Update> {
 
   get hasObjection(): boolean {
     return this.isSynchronised && this.custody.objection(this.members.activeNodes) !== undefined;
+  }
+
+  /** Why users' changes are provisional in spite of quorum. Under an acceptance, the next one is final. */
+  get contest(): Objection | undefined {
+    const { custody } = this;
+    if (this.term.state.name !== 'unstored' || custody.acceptance) return undefined;
+    return custody.objection(this.members.activeNodes);
+  }
+
+  get isEstablished(): boolean {
+    return this.isSynchronised && this.term.conditions.established;
+  }
+
+  /** Changes of the configuration are postponed for the CIB managers of other members. */
+  get postponesChanges(): boolean {
+    return this.term.state.name === 'storing' && this.awaitsDaemons;
+  }
+
+  get acceptance(): Acceptance | undefined {
+    return this.custody.acceptance;
+  }
+
+  get activeNodes(): readonly number[] {
+    return this.members.activeNodes;
+  }
+
+  /** Whether a daemon that stops is still needed, to establish a handover. */
+  get isHandingOver(): boolean {
+    const { name } = this.term.state;
+    return this.isLeaving || (this.heirs !== undefined && (name === 'unannounced' || name === 'storing'));
   }
 
   get hasQuorum(): boolean {
@@ -117,24 +155,24 @@ export class Replication<Update> {
   }
 
   private noteEstablishment(): void {
-    const wasEstablished = this.isEstablished;
-    this.isEstablished = this.isSynchronised && this.term.conditions.established;
+    const { wasEstablished } = this;
+    this.wasEstablished = this.isEstablished;
     if (wasEstablished || !this.isEstablished) return;
-    this.custody.established(this.term.number, this.members.activeNodes);
+    this.custody.established(this.term.number, this.members.activeNodes, this.heirs);
     this.storeCustodians();
     this.effects.push({ kind: 'established' });
   }
 
   private storeCustodians(): void {
-    const { custodians } = this.custody;
+    const custodians = this.custody.stored;
     const text = JSON.stringify(custodians);
     if (custodians && text !== this.storedCustodians) this.effects.push({ kind: 'custodians', custodians });
     this.storedCustodians = text;
   }
 
   private noteAttempt(): void {
-    if (this.isSynchronised) this.custody.adopt(this.reports.splice(0));
-    this.custody.attempt(this.members.activeNodes);
+    if (this.isSynchronised) this.custody.adopt(this.reports.splice(0), this.isGivenUp);
+    this.custody.attempt(this.members.activeNodes, this.heirs);
     this.storeCustodians();
   }
 
@@ -159,16 +197,10 @@ export class Replication<Update> {
         this.tick();
         return;
       case 'leave':
-        this.custody.leave(this.members.all.length > 1);
-        this.storeCustodians();
-        this.send({ kind: 'leaving' });
+        this.leave(event.voters);
         return;
       case 'fencing':
         this.custody.noteFencing(event.state);
-        this.commit();
-        return;
-      case 'overrule':
-        this.custody.overrule();
         this.commit();
         return;
       case 'received':
@@ -210,17 +242,51 @@ export class Replication<Update> {
         this.readmit();
         return;
       case 'leaving':
-        this.disks.noteLeaving(memberKey(from));
+        this.noteLeaving(memberKey(from), message.voters);
         return;
       default:
         if (winner) this.receiveInTerm(delivery, winner);
     }
   }
 
+  private leave(voters: readonly number[] | undefined): void {
+    const hasPeers = this.members.all.length > 1;
+    this.custody.leave(hasPeers);
+    this.storeCustodians();
+    // During a round, the protocol version of a joining member may be unknown.
+    this.isLeaving = voters !== undefined && hasPeers && this.isSynchronised;
+    this.send(this.isLeaving ? { kind: 'leaving', voters } : { kind: 'leaving' });
+  }
+
+  private noteLeaving(member: MemberKey, voters: readonly number[] | undefined): void {
+    const { active } = this.members;
+    const { winner } = this.round;
+    this.disks.noteLeaving(member);
+    if (member === memberKey(this.self)) this.isLeaving = false;
+    if (!winner) return;
+    this.handover.noteLeaving(member, voters);
+    if (!this.heirs && winner.holders.size === active.length && this.handover.heirsOf(active))
+      this.beginTerm(this.term.number + 1, this.sequence + 1);
+  }
+
+  /** @returns the time of the update's acceptance, if that is in force */
+  private noteAcceptance(update: Update): number | undefined {
+    const acceptance = this.acceptanceOf(update);
+    if (!acceptance || !this.term.conditions.quorate) return undefined;
+    if (!this.custody.accept(acceptance, this.members.activeNodes)) return undefined;
+    this.storeCustodians();
+    return acceptance.time;
+  }
+
   private receiveInTerm({ message, from }: Delivery<Update>, winner: Winner): void {
     switch (message.kind) {
       case 'update':
-        this.perform({ update: message.update, from, ...this.term.conditions });
+        this.perform({
+          update: message.update,
+          from,
+          ...this.term.conditions,
+          acceptedAt: this.noteAcceptance(message.update),
+        });
         return;
       case 'presence':
         if (message.term === this.term.number) this.handleAnnouncement(message);
@@ -361,6 +427,7 @@ export class Replication<Update> {
     this.merges.finishRound();
     this.disks.reset();
     this.reports = [...result.reports];
+    this.isGivenUp = result.isGivenUp;
     if (result.withoutSecrets) this.effects.push({ kind: 'discard-secrets', files: result.withoutSecrets });
     this.beginTerm(result.lastTerm + 1, sequence);
     if (!this.isSynchronised) this.reportDoubtful();
@@ -384,6 +451,7 @@ export class Replication<Update> {
 
   private beginTerm(number: number, sequence: number): void {
     this.term = new Term(number, sequence);
+    this.heirs = this.handover.heirsOf(this.members.active);
     this.announceQuorum();
     this.noteAttempt();
     // An unsynchronised replica writes the term to its journal later, when it installs the CIB.
@@ -397,6 +465,8 @@ export class Replication<Update> {
     this.reportUncertain(this.round.begin());
     this.term = new Term(this.term.number, this.term.firstSequence);
     this.audit.reset();
+    this.handover.reset();
+    this.heirs = undefined;
   }
 
   private announceQuorum(): void {

@@ -1,6 +1,6 @@
 import { type MemberKey, memberKey } from '../../../lib/clients/membership/membership.js';
 import { invariant } from '../../../lib/os/invariant.js';
-import { chooseDocument, chooseStatus, isTrialOver } from './choose.js';
+import { chooseDocument, chooseStatus, isGivenUp, isTrialOver } from './choose.js';
 import type { Change, Received, WithoutSecrets } from './events.js';
 import type { ReplicaDocument, ReplicaState } from './message.js';
 
@@ -24,7 +24,10 @@ interface Choice {
   readonly isConfirmed: boolean;
   /** What this replica does because the CIB has no set of secrets after the round. */
   readonly withoutSecrets: WithoutSecrets | undefined;
+  /** The reports whose custodians count. */
   readonly reports: readonly ReplicaState[];
+  /** This replica's is not among them. */
+  readonly isGivenUp: boolean;
 }
 
 export type RoundState<Update> =
@@ -103,7 +106,9 @@ export class Round<Update> {
     this.countCompanions();
     const lastTerm = Math.max(...all.map(({ term }) => term));
     const withoutSecrets = chosen.secretSet ? undefined : roleWithoutSecrets(this.self, reports, chosen);
-    return { winner, lastTerm, isConfirmed: isTrialOver(chosen, all), withoutSecrets, reports: all };
+    const counted = all.filter((report) => !isGivenUp(report, chosen, all));
+    const custody = { reports: counted, isGivenUp: !counted.includes(reports.get(this.self)!) };
+    return { winner, lastTerm, isConfirmed: isTrialOver(chosen, all), withoutSecrets, ...custody };
   }
 
   /** The members whose CIB this replica waits for. */

@@ -6,6 +6,7 @@ import type { Job, Ordering } from '../ordering.js';
 import type { WithoutSecrets } from '../replication/events.js';
 import { SecretCopy, type SecretDirectory } from './copy.js';
 import { Importer, type ImporterEffect, type Situation } from './importer.js';
+import { deletedSecret } from './requests.js';
 
 export interface SecretsHost {
   /** Absent for a daemon that does not run a node. It imports nothing, because it could not see the node's files. */
@@ -63,10 +64,8 @@ export class SecretsDriver {
   /** @param job undefined for the installation of the cluster's CIB */
   performed(job: Job | undefined, hasSucceeded: boolean): void {
     if (job) this.execute(this.importer.noteOffer(job));
-    const { step, resource = '', name = '', value } = job?.request.secret ?? {};
-    // A request that names a value, as that of `unstash` does, deletes no other.
-    const isDeletion = step === 'delete' && value === undefined && !job?.request.options?.dryRun;
-    if (hasSucceeded && isDeletion) this.copy?.noteDeletion({ resource, name });
+    const deleted = hasSucceeded && job && deletedSecret(job.request);
+    if (deleted) this.copy?.noteDeletion({ resource: deleted.resource ?? '', name: deleted.name ?? '' });
     this.follow(job !== undefined);
     this.advance();
   }

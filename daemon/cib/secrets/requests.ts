@@ -20,6 +20,10 @@ export interface SecretChange {
 export const isSameSecret = (a: Pick<SecretRequest, 'resource' | 'name'>, b: StoredSecret): boolean =>
   a.resource === b.resource && a.name === b.name;
 
+/** The secret whose kept values a request deletes too. One that names a value, as that of `unstash` does, deletes no other. */
+export const deletedSecret = ({ secret, options }: Request): SecretRequest | undefined =>
+  secret?.step === 'delete' && secret.value === undefined && !options?.dryRun ? secret : undefined;
+
 export function answerSecrets(
   set: SecretSet | undefined,
   { step, resource }: SecretRequest,

@@ -40,7 +40,7 @@ export const urgent = <Client extends CibClient>(client: Client): Client =>
   withLiveOptions(client, { acceptsProvisional: true });
 
 /**
- * Makes the partition's changes final, although absent nodes may hold later ones, which are then dropped.
+ * Makes the partition's changes final, although absent nodes may hold later ones, which its next change drops.
  * @throws CibError `no_quorum`
  */
 export async function overruleAbsent(client: CibClient): Promise<void> {

@@ -21,7 +21,7 @@ import type {
   Reply,
 } from './client.js';
 import { getVersion, MAX_COMMAND_LENGTH, readEntries, writeHello, writeRequest } from './protocol.js';
-import { continueIfUnstored } from './unstored.js';
+import { continueIfUnstored, reportDelay, unansweredError } from './unstored.js';
 
 /** The daemon splits replies into chunks, but sends each notification as one frame. */
 const MAX_FRAME_BYTES = 0x7fff_ffff;
@@ -67,6 +67,12 @@ function redactCommand(command: string): string {
 
 const notConnected = (): CibError => new CibError('ENOTCONN');
 
+/** Lists what only reads, so that the client need not load the table of operations. */
+function mayWrite({ operation, options, secret }: Request): boolean {
+  if (options?.dryRun || secret?.step === 'get' || secret?.step === 'list') return false;
+  return !['query', 'ping', 'noop', 'trial', 'follow'].includes(operation);
+}
+
 interface RawReply {
   readonly body: Buffer;
   readonly chunks: readonly Buffer[];
@@ -75,6 +81,8 @@ interface RawReply {
 /** A request that waits for its reply. */
 interface PendingRequest {
   readonly chunks: Buffer[];
+  /** The last reason for a delay that was reported. */
+  delay?: string;
   done(body: Buffer, chunks: readonly Buffer[]): void;
   failed(error: CibError): void;
 }
@@ -89,6 +97,8 @@ class Connection implements LiveClient {
   private closed = false;
   /** The daemon has left a request unanswered, and so may never close its end. */
   private isHung = false;
+  /** The daemon has refused the connection, and so has performed no request. */
+  private isRefused = false;
   /** Why it was closed. */
   private closeReason = notConnected();
 
@@ -163,7 +173,13 @@ class Connection implements LiveClient {
 
   private ask(request: Request): Promise<RawReply> {
     const options = this.isAgent ? { ...request.options, acceptsProvisional: true } : request.options;
-    return this.exchange(FRAME.request, writeRequest(options ? { ...request, options } : request));
+    const isSent = !this.closed;
+    const reply = this.exchange(FRAME.request, writeRequest(options ? { ...request, options } : request));
+    if (!isSent || !mayWrite(request)) return reply;
+    return reply.catch((error: CibError) => {
+      const isLost = error === this.closeReason && !this.isRefused;
+      throw isLost || (this.isHung && error.code === 'ETIME') ? unansweredError(error) : error;
+    });
   }
 
   private exchange(kind: FrameKind, body: string): Promise<RawReply> {
@@ -201,13 +217,24 @@ class Connection implements LiveClient {
       case FRAME.failed: {
         const error = readError(body.toString());
         // Id 0 refers to the connection itself.
+        this.isRefused ||= id === 0;
         if (id === 0) this.lost(error);
         else this.resolveRequest(id, (request) => request.failed(error));
         return;
       }
+      case FRAME.delayed:
+        this.noteDelay(id, body.toString());
+        return;
       case FRAME.event:
         this.notify(body.toString());
     }
+  }
+
+  private noteDelay(id: number, reason: string): void {
+    const request = this.pending.get(id);
+    if (!request || request.delay === reason) return;
+    request.delay = reason;
+    reportDelay(reason);
   }
 
   private resolveRequest(id: number, complete: (request: PendingRequest) => void): void {

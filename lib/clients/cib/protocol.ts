@@ -208,12 +208,21 @@ function readLease(given: unknown): LeaseRequest {
 function readSecret(given: unknown): SecretRequest {
   if (!isJsonObject(given)) throw malformed('secret');
   const step = SECRET_STEPS.find((each) => each === given['step']);
-  const { imports } = given;
+  const { imports, droppedAt } = given;
   const isList = Array.isArray(imports) && imports.every(isStoredSecret);
   if (!step || (imports !== undefined && !isList)) throw malformed('secret');
   const [resource, name, value, from] = ['resource', 'name', 'value', 'from'].map((key) => optionalString(given, key));
   const flags = { isOrdered: given['isOrdered'] === true, isForced: given['isForced'] === true };
-  return { step, resource, name, value, from, ...flags, ...(isList && { imports }) };
+  return {
+    step,
+    resource,
+    name,
+    value,
+    from,
+    ...flags,
+    ...(isList && { imports }),
+    ...(typeof droppedAt === 'number' && { droppedAt }),
+  };
 }
 
 const isStoredSecret = (item: unknown): item is StoredSecret =>

@@ -4,7 +4,8 @@ import { readPatchset } from '../../../cib/patch/patchset.js';
 import { CibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
+import { type CibClient, type JournalEntry, liveSource } from '../../clients/cib/client.js';
+import { changeSecrets, readSecrets } from '../../clients/cib/secrets.js';
 import type { CommitEdits, Edits } from '../workspace/merge.js';
 import { writeChange } from '../workspace/write.js';
 import { droppedChanges, storedEntry } from './dropped.js';
@@ -13,11 +14,23 @@ import { entryOf, type Journal, notInHistory, patched, readJournal, revisionOf }
 import { refuseSecret } from './undo.js';
 import { unheldVersionsAround } from './unheld.js';
 
+export interface SecretOptions {
+  /** Replace a value that is newer than the dropped one, and send it without encryption. */
+  readonly isForced?: boolean;
+  /** Is called before a secret is set, which has no plan. It returns false to leave the secret alone. */
+  admit?(): boolean;
+}
+
 /**
  * Reapply the change with this revision. A dropped change takes precedence over the oldest match in the history.
  * @throws CibError `ENXIO` if this node does not have it
  */
-export async function redoChange(client: CibClient, revision: string, commit: CommitEdits): Promise<void> {
+export async function redoChange(
+  client: CibClient,
+  revision: string,
+  commit: CommitEdits,
+  options: SecretOptions = {},
+): Promise<void> {
   const journal = await readJournal(client);
   const announced = (await droppedChanges(client)).filter((change) => isNamed(change, revision));
   const notices = announced.filter(({ scope }) => !scope);
@@ -35,9 +48,29 @@ export async function redoChange(client: CibClient, revision: string, commit: Co
     return;
   }
   const entry = await storedEntry(client, notices);
-  refuseSecret(entry, revision);
-  await commit(droppedEdits(journal, entry));
+  if (entry.secrets) await redoSecrets(client, entry, options);
+  else {
+    refuseSecret(entry, revision);
+    await commit(droppedEdits(journal, entry));
+  }
   await client.call(resolveRequest([entry.id], 'redone'));
+}
+
+/** The CIB manager has kept the values, and no client sees them. */
+async function redoSecrets(
+  client: CibClient,
+  { secrets = [], time }: JournalEntry,
+  { isForced = false, admit }: SecretOptions,
+): Promise<void> {
+  const stored = (await readSecrets(liveSource(client) ?? client, { step: 'list' })).secrets ?? [];
+  for (const { resource, name } of isForced ? [] : secrets)
+    if (stored.some((each) => each.resource === resource && each.name === name && each.time > time))
+      throw new CibError(
+        'EEXIST',
+        `The secret ${name} of ${resource} has got a newer value; use --force to replace it`,
+      );
+  if (admit?.() === false) return;
+  for (const secret of secrets) await changeSecrets(client, { step: 'set', ...secret, droppedAt: time, isForced });
 }
 
 function redoEdits(journal: Journal, entry: JournalEntry): Edits {

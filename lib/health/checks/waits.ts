@@ -1,4 +1,5 @@
 import { abandonedHolds } from '../../../cib/cluster/waits/holds.js';
+import { provisionalWaits } from '../../../cib/cluster/waits/provisional.js';
 import { type Wait, waitSummary } from '../../../cib/cluster/waits/wait.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import { crm } from '../../protection/fixes.js';
@@ -17,6 +18,8 @@ export function* checkWaits({ cluster }: Survey): Iterable<HealthFinding> {
       resource,
       fix: crm('resource', 'start', resource),
     });
+  for (const { subject, detail, remedy } of provisionalWaits(cluster.cib))
+    yield finding('changes-provisional', `the cluster is waiting for ${subject}. ${detail} ${remedy}`);
   for (const wait of waitsOf(cluster).filter(isLong)) {
     const { node, resource, detail, remedy } = wait;
     const text = `the cluster is waiting for ${waitSummary(wait)}. ${detail} ${remedy}`;

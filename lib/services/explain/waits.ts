@@ -29,6 +29,8 @@ export function waitsFor({ resource, primitives }: Subject, options: WaitOptions
       // An obstacle describes it.
       case 'peer':
         return false;
+      case 'provisional':
+        return false;
       case 'election':
       case 'quorum':
         return true;

@@ -1,4 +1,6 @@
+import { CibError } from '../../../cib/result/error.js';
 import { overruleAbsent } from '../../../lib/clients/cib/forced.js';
+import { safeguardOf } from '../../change/options.js';
 import { historyCommit } from '../../change/review.js';
 import { nothing, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
@@ -13,14 +15,21 @@ export const REDO = command({
   name: 'redo',
   later: true,
   summary: 'Redo a change that was undone, or dropped in a merge',
-  help: '`status` lists the changes that were dropped when partitions merged. Redo them oldest first, on the node where they were made. The change is merged, verified and confirmed as in `commit`.',
+  help: '`status` lists the changes that were dropped when partitions merged. Redo them oldest first, on the node where they were made, which also keeps the value of a dropped secret. The change is merged, verified and confirmed as in `commit`.',
   examples: ['redo 0.12.0'],
   effect: 'edits',
   grammar: withCommitWords(sequence({ revision: word(REVISION) }), REVERSAL_OPTIONS),
   async run({ revision, ...words }, session) {
     const { redoChange } = await import('../../../lib/editing/journal.js');
     const client = await journalOf(session);
-    await redoChange(client, revision, historyCommit(session, `cib redo ${revision}`, words));
+    await redoChange(client, revision, historyCommit(session, `cib redo ${revision}`, words), {
+      isForced: words.force,
+      admit() {
+        const safeguard = safeguardOf(session);
+        if (safeguard === undefined) return !session.previews;
+        throw new CibError('ENOTSUP', `${safeguard} cannot cover the change of a secret; nothing was changed`);
+      },
+    });
     return { messages: [{ level: 'info', text: `change ${revision} redone` }] };
   },
 });
@@ -47,7 +56,7 @@ export const ACCEPT = command({
   name: 'accept',
   later: true,
   summary: 'Make this configuration final without the absent nodes',
-  help: 'While nodes are absent that may have later changes of the configuration, every change is provisional. This command gives those changes up: if the nodes return, `status` lists them as dropped. Use it only if you cannot start these nodes, and know that they are off.',
+  help: 'While nodes are absent that may have later changes of the configuration, every change is provisional. After this command, changes are final. The first one, or an earlier provisional one, gives up those of the absent nodes: if they return, `status` lists their changes as dropped. If nothing has changed by then, their configuration applies. Use it only if you cannot start these nodes, and know that they are off.',
   examples: ['accept'],
   effect: 'acknowledges',
   grammar: nothing,

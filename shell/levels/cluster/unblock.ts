@@ -11,7 +11,7 @@ export const UNBLOCK = command({
   name: 'unblock',
   later: true,
   summary: 'Take quorum without the nodes that have not started',
-  help: 'With `wait_for_all`, which `two_node` implies, a node that starts alone has no quorum until it has seen the others. This ends that wait, confirms the missing nodes as fenced, and gives up any later changes that they have, as `cib accept` does. Power them off first, or resources can run twice.',
+  help: 'With `wait_for_all`, which `two_node` implies, a node that starts alone has no quorum until it has seen the others. This ends that wait, confirms the missing nodes as fenced, and accepts this configuration, as `cib accept` does: its next change gives up any later changes that they have. Power them off first, or resources can run twice.',
   examples: ['unblock'],
   effect: 'acts',
   grammar: withOptions({ yes: COMMON_OPTIONS.yes }),
@@ -26,7 +26,7 @@ export const UNBLOCK = command({
       },
       members: () => votersIn(readConfiguration(session.env)).map(({ id, name }) => ({ id: String(id), name })),
       async confirm(missing) {
-        const warning = `Resources can run twice unless these nodes are powered off: ${missing.join(', ')}. Any later changes of the configuration on them will be dropped`;
+        const warning = `Resources can run twice unless these nodes are powered off: ${missing.join(', ')}. If you then change the configuration, any later changes on them will be dropped`;
         if (options.yes || session.options.force || (await session.ask(`${warning}. Continue?`))) return;
         throw new CibError('EPERM', `${warning}. Check that, and then add --yes`);
       },

@@ -26,16 +26,15 @@ class Cluster {
   readonly requested: string[] = [];
   private readonly timeline = new Timeline();
   private readonly random = new Random(FIRST_SEED);
-  private readonly membership = new FakeMembership(
-    this.timeline,
-    this.random,
-    IDS.map((id) => ({ id, name: `node${id}` })),
-  );
+  private readonly membership: FakeMembership;
   private readonly disks = new Map(IDS.map((id) => [id, freshDisk()]));
   private readonly running = new Map<number, { host: Host; connection: Membership; cib: SimulatedCib }>();
   private pid = 0;
 
-  constructor() {
+  /** @param hasDevice the last daemon can then have quorum of its own, so no stop hands custody to all nodes */
+  constructor(hasDevice: boolean) {
+    const nodes = IDS.map((id) => ({ id, name: `node${id}` }));
+    this.membership = new FakeMembership(this.timeline, this.random, nodes, { hasDevice });
     for (const id of IDS) this.membership.start(id, new Host(this.timeline));
   }
 
@@ -86,8 +85,8 @@ class Cluster {
   }
 }
 
-async function stoppedCluster(order: readonly number[]): Promise<Cluster> {
-  const cluster = new Cluster();
+async function stoppedCluster(order: readonly number[], hasDevice = true): Promise<Cluster> {
+  const cluster = new Cluster(hasDevice);
   await cluster.start(IDS);
   await cluster.stop(order);
   return cluster;
@@ -100,6 +99,17 @@ t.test('no change is lost or refused, in whichever order the daemons start', asy
       await cluster.start(starts);
       t.same(await cluster.lostChanges(), [], `stop ${stops}, start ${starts}`);
       t.same(cluster.acknowledged.sort(), cluster.requested.sort());
+    }
+});
+
+t.test('without a quorum device, only the change that the last daemon makes alone is provisional', async (t) => {
+  for (const stops of STOP_ORDERS)
+    for (const starts of START_ORDERS) {
+      const cluster = await stoppedCluster(stops, false);
+      const alone = cluster.requested.at(-1);
+      await cluster.start(starts);
+      t.same(await cluster.lostChanges(), [], `stop ${stops}, start ${starts}`);
+      t.same(cluster.acknowledged.sort(), cluster.requested.filter((id) => id !== alone).sort());
     }
 });
 

@@ -4,6 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { documentClient } from '../../../lib/clients/cib/document.js';
+import { unansweredError } from '../../../lib/clients/cib/unstored.js';
 import { type Bench, bench, SMALL } from '../harness.js';
 import { shop } from '../outcome/cluster.js';
 
@@ -103,18 +104,19 @@ t.test("other clients' changes do not count", async (t) => {
 });
 
 t.test('a write counts if its result is unknown', async (t) => {
-  for (const [error, changed] of [
-    [new CibError('ENOTCONN'), true],
-    [new CibError('ECOMM'), true],
-    [new CibError('no_quorum', 'the change was applied but may be rolled back: too few nodes have stored it'), true],
-    [new CibError('no_quorum'), false],
-    [new CibError('EACCES'), false],
+  for (const [error, changed, code] of [
+    [new CibError('ENOTCONN'), true, 1],
+    [unansweredError(new CibError('ENOTCONN')), true, 3],
+    [new CibError('ECOMM'), true, 3],
+    [new CibError('no_quorum', 'the change was applied but may be rolled back: too few nodes have stored it'), true, 3],
+    [new CibError('no_quorum'), false, 1],
+    [new CibError('EACCES'), false, 1],
   ] as const) {
     const client = documentClient(parseXml(SMALL), 0);
     const call: CibClient['call'] = (request) =>
       request.operation === 'patch' ? Promise.reject(error) : client.call(request);
     const outside = { cib: async () => ({ ...client, call }) };
     const shell = bench(t.testdir(), { options, outside, env: { CIB_file: '' } });
-    t.has(await documentOf(shell, 'resource stop web'), { changed, status: { code: 1 } }, error.message);
+    t.has(await documentOf(shell, 'resource stop web'), { changed, status: { code } }, error.message);
   }
 });

@@ -92,7 +92,7 @@ export function cibClient(
     const body = Buffer.from(frame);
     if (kind === FRAME.event) socket.toClient.send(() => notify(body.toString()));
     else if (kind === FRAME.chunk) waiter?.chunks.push(body);
-    else if (waiter && waiting.delete(request)) {
+    else if (kind !== FRAME.delayed && waiter && waiting.delete(request)) {
       if (kind === FRAME.done) waiter.reply({ done: body, text: Buffer.concat(waiter.chunks).toString() });
       else waiter.fail(readError(body.toString()));
     }

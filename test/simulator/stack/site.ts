@@ -115,6 +115,7 @@ export class Site {
       stall: stallOf(features.timings),
       synchronisation: features.viewLagMs ?? this.random.pick([5, 100, 1500]),
       isQuorate: (members) => this.isQuorate(members),
+      hasDevice: this.qdevice !== undefined,
     });
     this.power = new FakePower(this.random, this.switchFaults, (name) => this.onFenced(name));
     this.power.maxSwitchingMs = features.fenceAgentMs.switching;

@@ -18,7 +18,7 @@ export async function unblock(context: PcsContext): Promise<void> {
     confirm: (missing) =>
       requireYes(
         context,
-        `If node(s) ${listed(missing)} are not powered off or they do have access to shared resources, data corruption and/or cluster failure may occur; any later changes of the configuration on them will be dropped`,
+        `If node(s) ${listed(missing)} are not powered off or they do have access to shared resources, data corruption and/or cluster failure may occur; if you then change the configuration, any later changes on them will be dropped`,
       ),
     cib: () => context.cib(),
     note: (text) => reports.info(text),

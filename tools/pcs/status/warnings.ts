@@ -1,3 +1,5 @@
+import { provisionalWaits } from '../../../cib/cluster/waits/provisional.js';
+import { waitLines } from '../../../cib/cluster/waits/wait.js';
 import { DOUBLE_RUN, doubleRunWarnings } from '../../../cib/document/double-runs.js';
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { storageFailuresIn, storageWarnings } from '../../../cib/document/storage.js';
@@ -20,6 +22,7 @@ export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => 
   ...unwatchedWarnings(cib, now.getTime()),
   ...movedWarnings(cib, now),
   ...storageWarnings(storageFailuresIn(cib)),
+  ...waitLines(provisionalWaits(cib, 'pcs')),
   ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
   ...trialWarnings(trial, failedRollbacksIn(cib), now.getTime()),
   ...findBlocks(cib, now.getTime()).warnings,
