@@ -128,8 +128,8 @@ export class Session implements SetupContext {
   /** The revision of the latest trial that it has committed. */
   latestTrial: string | undefined;
   private client: Promise<CibClient> | undefined;
-  /** Callbacks for when the staged edits are committed, by subject. Discarded with the edits. */
-  readonly onCommit = new Map<string, () => void>();
+  /** If a file has staged edits: how the journal names it for a commit. Discarded with the edits. */
+  fileNote: ((committed: Workspace) => string | undefined) | undefined;
   /** A remark on the statement at the prompt, which a mistake may yet keep from being staged. */
   remarkIfStaged: string | undefined;
   /** The edits that were committed to the shadow copy since it was selected, oldest first. */
@@ -403,7 +403,7 @@ export class Session implements SetupContext {
   }
 
   dropWorkspace(): void {
-    this.onCommit.clear();
+    this.fileNote = undefined;
     this.space = undefined;
     this.commitWithheld = undefined;
   }

@@ -66,7 +66,7 @@ const OPTIONS = {
   }),
   commit: value(
     'name',
-    'Commit the shadow copy to the cluster; needs --merge, or --force to replace the configuration',
+    'Commit the shadow copy to the cluster; needs --merge, or --force, which replaces the configuration unless the copy has a base and edits',
     {
       short: 'C',
       group: 'commands',
@@ -272,6 +272,7 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
   }
   run.mustExist();
   const fail = failWith(`Could not commit shadow instance '${run.instance}' to the CIB`);
+  const { Conflicting } = await import('../lib/editing/workspace.js');
   const { warnings } = await run.withRealCib(async (client) => {
     const shadow = await run.readWithBase();
     const verified = async (verdict: Verification): Promise<void> => {
@@ -282,12 +283,15 @@ async function commit(run: Run): Promise<CommandResult<Value>> {
     };
     return replacement(run, client, shadow)
       .then((transaction) => transaction.commit({ verified }))
-      .catch(fail);
+      .catch((error: unknown) => {
+        if (error instanceof Conflicting) run.context.warn(error.details.map((line) => `${line}\n`).join(''));
+        return fail(error);
+      });
   });
   return committed(run, warnings);
 }
 
-/** Without --merge, --force selects the replacement, and so overrides nothing. */
+/** Without --merge, --force is required, and so overrides nothing. */
 const isForced = (args: Run['args']): boolean => args.has('force') && args.has('merge');
 
 const settingsFor = ({ context, args, instance }: Run, checks: TransactionSettings['checks']): TransactionSettings => ({
@@ -304,7 +308,12 @@ async function replacement(run: Run, client: CibClient, shadow: Shadow): Promise
   const { Transaction } = await import('../lib/editing/transaction.js');
   const { toolChecks } = await import('../lib/editing/checks.js');
   const checks = toolChecks(run.context.env, client.backend === 'live' ? 'push' : 'file');
-  return new Transaction(client, await replacementBy(shadow, client, run.args.has('all')), settingsFor(run, checks));
+  const isWhole = run.args.has('all');
+  // Pacemaker's scripts have no other commit, so it does not say that they mean to revert a colleague's change.
+  const branch =
+    client.backend === 'live' && !isWhole && !shadow.damage ? await Branch.open(shadow, client) : undefined;
+  const change = branch && !branch.isBackup ? mergeOf(branch) : await replacementBy(shadow, client, isWhole);
+  return new Transaction(client, change, settingsFor(run, checks));
 }
 
 /** The commit that the options select; without --force, a merge. */
@@ -472,7 +481,7 @@ export const crmShadow = command<Value, typeof OPTIONS>({
       command: 'crm_shadow --commit test --merge --dry-run',
     },
     { text: "Merge the copy's edits into the cluster", command: 'crm_shadow --commit test --merge' },
-    { text: "Replace the cluster's configuration with the copy", command: 'crm_shadow --commit test --force' },
+    { text: "Commit the copy's edits, or restore a copy that has none", command: 'crm_shadow --commit test --force' },
     { text: 'Delete the copy', command: 'crm_shadow --delete test --force' },
   ],
   async run(args, context) {

@@ -1,8 +1,15 @@
-/** Past revisions of the configuration, and how to undo or redo them. */
+/** Past revisions of the configuration, how to undo or redo them, and what they say about a file. */
+
+export { type Authorship, authorshipIn, NO_AUTHORSHIP } from './files/authorship.js';
+export { baseOfFile, type FileBase, historyFor, isOutdatedMark } from './files/base.js';
+export { type Mark, markFor, markIn, withMark, withoutMark } from './files/mark.js';
+export { type Push, type PushedFile, pushOf } from './files/push.js';
+export { outdatedFile, type Reverts, revertsOf, revertWarnings } from './files/reverts.js';
+export { releaseShownHolds } from './files/shown-holds.js';
+export { APPLY_TAG, fileNote, KEEPING_APPLY_TAG, placeIn, placeOfFile } from './files/writers.js';
 export { type Blamed, blame } from './journal/blame.js';
 export { changedIds } from './journal/changed-ids.js';
 export { dismissNotices, droppedChanges, droppedConfiguration, failedRollbacks } from './journal/dropped.js';
-export { baseOfExport, recordedRootIn, withRecordedBase, withRecordedRoot } from './journal/exported.js';
 export { changeCount, gapAt, gapNotes, gapsIn, gapText } from './journal/gaps.js';
 export { type ChangeSubject, type PastChange, pastChanges } from './journal/objects.js';
 export { overwrittenSince } from './journal/overwritten.js';

@@ -36,7 +36,7 @@ export interface JournalEntry {
   /** The caller of sudo, as the client claims. Only for display: it must never decide access. */
   readonly sudoUser?: string;
   readonly comment?: string;
-  /** Name of the shadow copy that was committed, or `NODE:PATH` of a file that was pushed. */
+  /** Name of the shadow copy that was committed, or the place of a file that was written (`files/writers.ts`). */
   readonly shadow?: string;
   /** The objects that the change renamed and deleted, if its front end recorded them (`cib/merge/recorded.ts`). */
   readonly renames?: string;

@@ -32,7 +32,13 @@ async function planFor(
 }
 
 async function planOn(session: Session, shadow: Shadow, client: CibClient, words: CommitWords): Promise<Plan> {
-  const change = await changeOfCopy(shadow, await branchToMerge(session, shadow, client, words), client);
+  const change = await changeOfCopy(
+    session,
+    shadow,
+    await branchToMerge(session, shadow, client, words),
+    client,
+    words,
+  );
   return planFor(session, client, change, words, `cib commit ${shadow.store.name}`);
 }
 

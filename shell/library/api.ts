@@ -147,8 +147,10 @@ export interface Transaction {
     options?: VariableOptions & {
       /** Delete only among these: ids, patterns, `tag:NAME` or `type:KIND`. An empty list deletes nothing. */
       readonly selectors?: readonly string[];
-      /** Leave stops, moves, standby and maintenance in place. */
+      /** Leave all stops, moves, standby and maintenance in place, whatever the statements say. */
       readonly keepOperations?: boolean;
+      /** End those that the statements lack. */
+      readonly endOperations?: boolean;
     },
   ): Promise<Remarks>;
   /** @param path as in `configure show flat`, such as `vip.params.ip` */

@@ -113,16 +113,18 @@ class StagedEdits implements Transaction {
     const text = documentOf(statements);
     const variables = variablesOf(options.vars);
     return this.#edit(options, async (session, workspace) => {
-      const { applyText } = await import('../levels/configure/load.js');
-      await applyText(session, workspace, { method: 'update', xml: false, file: FILE_NAME, variables }, text, false);
+      const { updateFromText } = await import('../levels/configure/load.js');
+      await updateFromText(session, workspace, { file: FILE_NAME, text, variables });
     });
   }
 
   async apply(statements: string, options: Options<'apply'> = {}): Promise<Remarks> {
-    checkOptions(options, { ...VARIABLE_OPTIONS, selectors: 'names', keepOperations: 'flag' });
+    checkOptions(options, { ...VARIABLE_OPTIONS, selectors: 'names', keepOperations: 'flag', endOperations: 'flag' });
     const text = documentOf(statements);
     const variables = variablesOf(options.vars);
-    const { selectors, keepOperations = false } = options;
+    const { selectors, keepOperations, endOperations } = options;
+    if (keepOperations && endOperations)
+      throw new CibError('EINVAL', 'keepOperations cannot be combined with endOperations');
     return this.#edit(options, async (session, workspace) => {
       const { readDesired, selectDeletable, stageDesired } = await import('../levels/configure/desired.js');
       const drafts = await readDesired(session, workspace, [{ file: FILE_NAME, text, variables }]);
@@ -130,15 +132,20 @@ class StagedEdits implements Transaction {
       if (drafts.length === 0 && !selectors)
         throw new CibError('ECANCELED', 'the text has no statements; to delete objects, give selectors');
       const selected = selectors?.length === 0 ? [] : selectDeletable(session, workspace, selectors ?? []);
-      const { operations, statedClusterName } = await stageDesired(
-        session,
-        workspace,
-        drafts,
-        selected,
-        keepOperations,
-      );
-      if (operations.length > 0 && !keepOperations)
-        session.say('warning', `this ends ${operations.join(', ')}; keepOperations prevents that`);
+      const [{ placeOfFile }, { noteFile }] = await Promise.all([
+        import('../../lib/editing/journal.js'),
+        import('../levels/configure/file-history.js'),
+      ]);
+      const place = placeOfFile(session.env, FILE_NAME);
+      const isOnly = !workspace.isChanged;
+      const { kept, ended, note, statedClusterName } = await stageDesired(session, workspace, drafts, selected, {
+        place,
+        operations: keepOperations ? 'keep' : endOperations ? 'end' : undefined,
+        endOption: 'endOperations',
+      });
+      noteFile(session, workspace, isOnly ? note : place, place);
+      if (ended.length > 0) session.say('warning', `this ends ${ended.join(', ')}`);
+      if (kept.length > 0 && !keepOperations) session.say('warning', `left in place: ${kept.join(', ')}`);
       this.#statedClusterName = statedClusterName ?? this.#statedClusterName;
     });
   }

@@ -1,4 +1,5 @@
 import { ATTRIBUTE_SETS } from '../../cib/document/elements.js';
+import { isSameConfiguration } from '../../cib/merge/configuration.js';
 import { holdsIn, isRemovalHold, withoutHolds } from '../../cib/merge/holds.js';
 import { mergeOrder } from '../../cib/merge/order.js';
 import { ownId } from '../../cib/references/names.js';
@@ -19,29 +20,56 @@ import {
 import { Configuration, existingOf, type Workspace } from '../../lib/editing/workspace.js';
 import { childrenOf, sameOrder } from './children.js';
 import { hasMaintained, isAgentConstraint, keepMaintained, type Ownership, possibleState } from './maintained.js';
-import { reconcileOperations } from './operations.js';
+import { type Ending, keepLeftovers, type Operations, reconcileOperations } from './operations.js';
+
+export interface Declaration extends Ending {
+  /** Whether the files of the last `apply` did not state this value. */
+  isNew(pair: Element): boolean;
+}
 
 /**
  * Make the configuration match the drafts. Nodes are never deleted, because the cluster manages them.
  * @param part the objects that the drafts replace
- * @returns the operators' stops, moves and the like that this ends, or with `keepsOperations` leaves in place
  */
 export function declare(
   workspace: Workspace,
   drafts: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
-  keepsOperations = false,
+  declaration: Declaration,
   onDangling?: OnForceable,
-): string[] {
-  let operations: string[] = [];
+): Operations {
   // A transaction of the library may have staged edits already.
   const before = workspace.cib;
   const omitted = omitMissingMembers(workspace, drafts);
   onDangling?.([], omitted);
   updateKeepingState(workspace, drafts, part, possibleState(workspace), { onDangling });
+  return keepOperations(workspace, before, declaration, (current, desired) => {
+    const finish = (cib: Element, storesStated: Declaration['isNew']): Element => {
+      keepLeftovers(current, cib, storesStated);
+      revertCosmeticChanges(workspace.base, cib);
+      return cib;
+    };
+    // The next `apply` reads from the history what this one has stated. See docs/design/merge.md.
+    const writes = !isSameConfiguration(workspace.base, finish(desired.clone(), declaration.isNew));
+    finish(desired, () => writes);
+  });
+}
+
+/**
+ * Puts the states of operators back into the staged edits.
+ * @param before the configuration that has them
+ */
+export function keepOperations(
+  workspace: Workspace,
+  before: Element,
+  ending: Ending,
+  finish?: (current: Element, desired: Element) => void,
+): Operations {
+  let operations: Operations = { kept: [], ended: [] };
+  const current = withoutHolds(before, isRemovalHold);
   workspace.edit((editor) => {
-    operations = reconcileOperations(withoutHolds(before, isRemovalHold), editor.cib, keepsOperations);
-    revertCosmeticChanges(workspace.base, editor.cib);
+    operations = reconcileOperations(current, editor.cib, ending);
+    finish?.(current, editor.cib);
     editor.reindex();
     return [];
   });

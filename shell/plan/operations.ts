@@ -54,6 +54,8 @@ const OF_CLUSTER = [
   when('stop-all-resources', true, () => 'the stop of all resources'),
 ];
 
+export const SWITCH_NAMES: readonly string[] = [...OF_RESOURCE, ...OF_NODE, ...OF_CLUSTER].map(({ name }) => name);
+
 /** A resource, a node or the cluster, as it is now and as it is desired. */
 interface Owner {
   readonly name: string;
@@ -100,54 +102,112 @@ function ownersIn(current: Element, desired: Element): Owner[] {
   ];
 }
 
+/** Which states the desired configuration ends. */
+export interface Ending {
+  /**
+   * @param stored the pair that causes a state, or the constraint of a move or ban
+   * @param stated what the files have instead, if anything
+   */
+  ends(stored: Element, stated: Element | undefined): boolean;
+  /** How to end a state that the change cannot keep. */
+  readonly advice?: string;
+}
+
+export interface Operations {
+  readonly kept: string[];
+  readonly ended: string[];
+}
+
+/** No command of an operator writes to a template or to the defaults. */
+export const isOfDefaults = ({ parent: set }: Element): boolean =>
+  ['template', 'rsc_defaults'].includes(set?.parent?.name ?? '');
+
+const definitionOf = (settings: Settings, name: string): Element | undefined => settings.get(name).definitions[0]?.pair;
+
+/**
+ * Edit the desired configuration so that it keeps what operators have stopped, moved, or put in standby or maintenance.
+ * @throws CibError `EBUSY` if one of those states cannot be kept
+ */
+export function reconcileOperations(current: Element, desired: Element, { ends, advice }: Ending): Operations {
+  const operations: Operations = { kept: [], ended: [] };
+  const kept = new Map<Element, string[]>();
+  const ended = new Set<Element>();
+  const isInKept = ({ parent }: Element, name: string): boolean =>
+    parent !== null && (kept.get(parent)?.includes(name) === true || isInKept(parent, name));
+  for (const { owner, name, present, wanted } of switchesIn(current, desired)) {
+    const [own, stated] = [owner.current, owner.desired].map((element) => plainPairs(element, owner.kind, name)[0]);
+    // An operator has started a member of a group that they had stopped, or the like.
+    const isException =
+      present === undefined &&
+      own !== undefined &&
+      !stated &&
+      (isInKept(owner.desired, name) || (overridesDefault(owner, name) && !ends(own, undefined)));
+    if (isException) {
+      operations.kept.push(`${name} of ${owner.name}`);
+      carry(owner, name);
+    }
+    const stored = own ?? definitionOf(owner.settingsOf(owner.current), name);
+    if (wanted !== undefined || present === undefined || !stored) continue;
+    const isEnded = ended.has(stored) || ends(stored, stated);
+    if (own) operations[isEnded ? 'ended' : 'kept'].push(present);
+    if (isEnded && own) ended.add(own);
+    else if (isEnded && stated) ended.add(stated);
+    if (isEnded) continue;
+    addTo(kept, owner.desired, name);
+    carry(owner, name);
+  }
+  const lost = lostOperations(current, desired, ended);
+  const refused = lost.filter(({ stored }) => !ends(stored, undefined)).map(({ text }) => text);
+  if (refused.length > 0) {
+    const byHand = 'make that part of the change by hand first, as with `crm configure rename` or `delete`';
+    throw new CibError(
+      'EBUSY',
+      `this change cannot keep ${refused.join(', ')}: ${byHand}${advice ? `, or ${advice}` : ''}`,
+    );
+  }
+  operations.ended.push(...lost.filter(({ survives }) => !survives).map(({ text }) => text));
+  reconcileMoves(current, desired, ends, operations);
+  return operations;
+}
+
+/** Each switch that an owner has in either version. It is read only when its turn comes, after those of its container. */
+function* switchesIn(current: Element, desired: Element) {
+  for (const owner of ownersIn(current, desired))
+    for (const { name, describe } of owner.switches) {
+      const versions = [owner.current, owner.desired];
+      if (versions.every((element) => plainPairs(element, owner.kind, name).length === 0)) continue;
+      const [present, wanted] = versions.map((each) => describe(owner.settingsOf(each).usual(name) ?? '', owner.name));
+      yield { owner, name, present, wanted };
+    }
+}
+
 /**
  * Edit the desired configuration so that it leaves switches alone that have the desired effect already, as after a
  * stop and a start.
- * @param keeps also leave what operators have stopped, moved, or put in standby or maintenance
- * @returns descriptions of those operations, which the desired configuration would otherwise end
- * @throws CibError `EBUSY` if one of them cannot be kept
+ * @param storesStated a stated value is stored even so
  */
-export function reconcileOperations(current: Element, desired: Element, keeps: boolean): string[] {
-  const operations: string[] = [];
-  const kept = new Map<Element, string[]>();
-  const isInKept = ({ parent }: Element, name: string): boolean =>
-    parent !== null && (kept.get(parent)?.includes(name) === true || isInKept(parent, name));
-  for (const owner of ownersIn(current, desired)) {
-    for (const { name, describe } of owner.switches) {
-      const isStored = (element: Element): boolean => plainPairs(element, owner.kind, name).length > 0;
-      if (!isStored(owner.current) && !isStored(owner.desired)) continue;
-      const [present, wanted] = [owner.current, owner.desired].map((element) =>
-        describe(owner.settingsOf(element).usual(name) ?? '', owner.name),
-      );
-      // An operator has started a member of a group that they had stopped, or the like.
-      const isException =
-        present === undefined &&
-        !isStored(owner.desired) &&
-        (isInKept(owner.desired, name) || (keeps && overridesDefault(owner, name)));
-      if (isException) {
-        operations.push(`${name} of ${owner.name}`);
-        carry(owner, name);
-      }
-      if (wanted !== undefined) continue;
-      if (present !== undefined && isStored(owner.current)) operations.push(present);
-      if (present !== undefined && keeps) addTo(kept, owner.desired, name);
-      if (present === undefined ? isLeftover(owner, name) : keeps) carry(owner, name);
-    }
-    keepEmptySets(owner);
+export function keepLeftovers(current: Element, desired: Element, storesStated: (pair: Element) => boolean): void {
+  for (const { owner, name, present, wanted } of switchesIn(current, desired)) {
+    if (present !== undefined || wanted !== undefined || !isLeftover(owner, name)) continue;
+    const [own, stated] = [owner.current, owner.desired].map((element) => plainPairs(element, owner.kind, name)[0]);
+    if (own || !stated || !storesStated(stated)) carry(owner, name);
   }
-  const lost = lostOperations(current, desired, keeps);
-  if (keeps && lost.length > 0) {
-    const advice = 'make that part of the change by hand first, as with `crm configure rename` or `delete`';
-    throw new CibError('EBUSY', `this change cannot keep ${lost.join(', ')}: ${advice}`);
-  }
-  return [...operations, ...lost, ...reconcileMoves(current, desired, keeps)];
+  for (const owner of ownersIn(current, desired)) keepEmptySets(owner);
+}
+
+interface Lost {
+  readonly text: string;
+  readonly stored: Element;
+  /** The resource is in the desired configuration too. */
+  readonly survives: boolean;
 }
 
 /**
  * The operations that no pair can carry over: a resource leaves the container that has them, is deleted while the
  * cluster must not touch it, or gives way to a new one like it, which may be a rename.
+ * @param endedBy the stored pairs that end, and the stated ones that end an inherited state
  */
-function lostOperations(current: Element, desired: Element, withSurvivors: boolean): string[] {
+function lostOperations(current: Element, desired: Element, endedBy: ReadonlySet<Element>): Lost[] {
   const byId = (cib: Element) => new Map(resourcesIn(cib).map((each) => [each.id, each]));
   const present = byId(current);
   const wanted = byId(desired);
@@ -158,7 +218,6 @@ function lostOperations(current: Element, desired: Element, withSurvivors: boole
   const moves = sectionEntries(current, 'constraints', 'rsc_location').filter(isRelocation);
   return [...present.values()].flatMap((resource) => {
     const { id, meta } = resource;
-    if (wanted.has(id) && !withSurvivors) return [];
     const members = resource.members.flatMap((member) => wanted.get(member.id)?.parent ?? []);
     const alike = (created.get(likeness(resource)) ?? []).filter((each) => mayBeRenamed(resource, each));
     const successors = wanted.has(id) ? [] : [...alike, ...members.filter((each) => !present.has(each.id))];
@@ -167,9 +226,14 @@ function lostOperations(current: Element, desired: Element, withSurvivors: boole
       const survivor = wanted.get(id);
       // A deleted resource is stopped, which only an operator's stop allows.
       const isLost = survivor ? lacks(survivor) : name !== 'target-role' || successors.some(lacks);
-      return isLost ? (describe(meta.usual(name) ?? '', id) ?? []) : [];
+      const text = describe(meta.usual(name) ?? '', id);
+      const stored = definitionOf(meta, name);
+      if (!isLost || text === undefined || !stored) return [];
+      const isEnded = survivor && [stored, definitionOf(survivor.meta, name)].some((each) => each && endedBy.has(each));
+      return isEnded ? [] : { text, stored, survives: survivor !== undefined };
     });
-    return [...ended, ...moves.filter((each) => successors.length > 0 && each.get('rsc') === id).map(moveText)];
+    const own = moves.filter((each) => successors.length > 0 && each.get('rsc') === id);
+    return [...ended, ...own.map((stored) => ({ text: moveText(stored), stored, survives: false }))];
   });
 }
 
@@ -238,16 +302,18 @@ function keepEmptySets({ current, desired, kind }: Owner): void {
 
 const placeOf = (constraint: Element): string => [...constraint.walk()].flatMap((part) => namesOf(part, 'node')).join();
 
-function reconcileMoves(current: Element, desired: Element, keeps: boolean): string[] {
+function reconcileMoves(current: Element, desired: Element, ends: Ending['ends'], operations: Operations): void {
   const wanted = new Configuration(desired);
   const statedAs = ({ id = '' }: Element): Element | undefined => wanted.find(id)?.element;
   // A file that was saved during a move has an earlier version of it.
-  const ended = sectionEntries(current, 'constraints', 'rsc_location')
+  const lacking = sectionEntries(current, 'constraints', 'rsc_location')
     .filter((each) => isRelocation(each) && wanted.findResource(each.get('rsc') ?? ''))
     .filter((each) => !statedAs(each) || placeOf(statedAs(each) as Element) !== placeOf(each));
-  for (const constraint of keeps ? ended : []) {
+  for (const constraint of lacking) {
+    const isEnded = ends(constraint, statedAs(constraint));
+    operations[isEnded ? 'ended' : 'kept'].push(moveText(constraint));
+    if (isEnded) continue;
     statedAs(constraint)?.remove();
     sectionIn(desired, 'constraints')?.append(constraint.clone());
   }
-  return ended.map(moveText);
 }

@@ -10,7 +10,7 @@ import type { CommandResult } from '../../lib/command/command.js';
 import type { Context } from '../../lib/command/context.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
 import { withTimeout } from '../../lib/os/time/timeout.js';
-import { gatedClient } from '../gated.js';
+import { gatedClient, isAgent } from '../gated.js';
 import { type CibCommand, COMMANDS, type CommandName } from './commands.js';
 import { type Name, SCOPES } from './options.js';
 
@@ -115,7 +115,13 @@ export class CibCall {
     const isRestore = request.operation === 'replace' && client.backend === 'live';
     const sent = isRestore ? await (await import('./holds.js')).withoutEndedRestarts(timed, request) : request;
     const force = (COMMANDS[this.name] as CibCommand).unsafe ? undefined : this.args.has('force');
-    const { output, upgrade } = await gatedClient(timed, this.context, { force }).call(sent);
+    const gated = (each: CibClient): CibClient => gatedClient(each, this.context, { force });
+    // Inside crm or pcs, the caller has judged the file.
+    if (isRestore && !client.verifies && !isAgent(this.context)) {
+      await (await import('./file.js')).replaceByFile(timed, gated, sent, this.args, this.context);
+      return {};
+    }
+    const { output, upgrade } = await gated(timed).call(sent);
     if (upgrade && upgrade.length > 0) {
       const { reportUpgrade } = await import('../../lib/command/upgrade-report.js');
       reportUpgrade(upgrade, this.context);

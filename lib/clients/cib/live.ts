@@ -20,7 +20,7 @@ import type {
   Notification,
   Reply,
 } from './client.js';
-import { getVersion, MAX_COMMAND_LENGTH, readEntries, writeHello, writeRequest } from './protocol.js';
+import { AGENT_SUFFIX, getVersion, MAX_COMMAND_LENGTH, readEntries, writeHello, writeRequest } from './protocol.js';
 import { continueIfUnstored, reportDelay, unansweredError } from './unstored.js';
 
 /** The daemon splits replies into chunks, but sends each notification as one frame. */
@@ -123,7 +123,8 @@ class Connection implements LiveClient {
 
   /** Send the hello. Requests may follow at once; if the daemon refuses the connection, they fail with its error. */
   sendHello({ CIB_user, SUDO_USER }: ClientEnvironment, program: string, about: About): void {
-    const command = redactCommand(about.command ?? [program, ...process.argv.slice(2)].join(' '));
+    const line = redactCommand(about.command ?? [program, ...process.argv.slice(2)].join(' '));
+    const command = this.isAgent ? line.slice(0, MAX_COMMAND_LENGTH - AGENT_SUFFIX.length) + AGENT_SUFFIX : line;
     const hello = {
       program,
       command,

@@ -258,6 +258,8 @@ export function readHello(body: string): Hello {
 /** Longer names and command lines are truncated. */
 const MAX_NAME_LENGTH = 256;
 export const MAX_COMMAND_LENGTH = 1000;
+/** Ends the command line of a resource agent or a handler of DRBD. */
+export const AGENT_SUFFIX = ' (by an agent)';
 
 function printableField(hello: Record<string, unknown>, name: string, maxLength: number): string | undefined {
   const text = optionalString(hello, name);

@@ -32,7 +32,7 @@ const OF_OTHER_SETTINGS: readonly FindingCode[] = [
   ...(['attribute-overridden', 'parameter-not-unique', 'move-banned', 'node-unknown'] as const),
 ];
 
-const HARMS: readonly FindingCode[] = ['second-copy', 'fences-node', 'watchdog-unsafe'];
+const HARMS: readonly FindingCode[] = ['second-copy', 'fences-node', 'watchdog-unsafe', 'password-masked'];
 
 /** Neither force nor an answer accepts a harm, only its override. */
 export const isHarm = ({ code }: Pick<CheckFinding, 'code'>): boolean => HARMS.includes(code);

@@ -1,5 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { markIn, outdatedFile, pushOf, revertWarnings } from '../../../lib/editing/journal.js';
 import {
   Branch,
   mergeOf,
@@ -43,7 +44,7 @@ export const COMMIT = command({
   // The comment is stored separately.
   recordsNoArguments: true,
   summary: 'Commit a shadow copy to the cluster',
-  help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact (on a terminal also its diff) and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy that you create and never try to edit is a backup: committing it reverts all later changes, which needs `replace`, or on a terminal your consent. A backup, a copy without a base (empty or imported) and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
+  help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact (on a terminal also its diff) and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy that you create and never try to edit is a backup: committing it reverts all later changes, which needs `replace`, or on a terminal your consent. A backup and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. So does an empty or imported copy, unless the history has its base. Without `replace`, such a copy is refused if it has edits and would also revert a recent command. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
   examples: [
     'commit',
     'commit test theirs',
@@ -63,8 +64,8 @@ export const COMMIT = command({
     const committed = await withCluster(session, async (client) => {
       const branch = await branchToMerge(session, shadow, client, words);
       if (branch && !branch.hasEdits) return commitNothing(session, client).then(() => undefined);
-      const source = await changeOfCopy(shadow, branch, client);
-      if (!branch) await confirmReplacement(session, shadow, client, source.edits, words);
+      const source = await changeOfCopy(session, shadow, branch, client, words);
+      if (source.warnings) await confirmReplacement(session, shadow, client, source.edits, words);
       return commitReviewed(session, { client, source, settings }, { ...words, logsImpact: true, showsDiff: true });
     });
     if (!committed) {
@@ -112,8 +113,52 @@ export async function branchToMerge(
   return branch?.isBackup && !hasStagedEdits(session, shadow) ? undefined : branch;
 }
 
-export const changeOfCopy = async (shadow: Shadow, branch: Branch | undefined, client: CibClient): Promise<Change> =>
-  branch ? mergeOf(branch) : replacementBy(shadow, client);
+export async function changeOfCopy(
+  session: Session,
+  shadow: Shadow,
+  branch: Branch | undefined,
+  client: CibClient,
+  words: CommitWords,
+): Promise<Change> {
+  if (branch) return mergeOf(branch);
+  const isImported = words.mode !== 'replace' && !(await Branch.open(shadow, client));
+  const merge = isImported ? await mergeOfImport(session, shadow, client, words) : undefined;
+  return merge ?? replacementBy(shadow, client);
+}
+
+/**
+ * A copy without a recorded base is judged like a pushed file.
+ * @returns undefined if it replaces the configuration
+ * @throws CibError if it has edits, and would also revert recent changes
+ */
+async function mergeOfImport(
+  session: Session,
+  shadow: Shadow,
+  client: CibClient,
+  { force }: CommitWords,
+): Promise<Change | undefined> {
+  const { cib } = shadow;
+  const { name } = shadow.store;
+  const request = { operation: 'replace', section: 'configuration', input: cib } as const;
+  const push = await pushOf(
+    client,
+    { request, mark: markIn(cib.get('update-client') ?? ''), place: name },
+    session.now,
+  );
+  if (!push) return undefined;
+  const { edits, later, note, reverts } = push;
+  const copy = `shadow copy '${name}'`;
+  if (reverts.isOutdated && !force && !session.options.force)
+    throw outdatedFile(copy, reverts, `\`cib commit ${name} replace\``);
+  for (const warning of revertWarnings(copy, reverts)) session.say('warning', warning);
+  if (!edits || later?.action === 'restore') return undefined;
+  const adapt: Change['adapt'] = (settings) => ({ ...settings, note: { ...settings.note, shadow: note } });
+  if (later) session.say('warning', `${copy} is merged with the changes made since revision ${later.since}`);
+  if (later) return { edits, adapt };
+  // Merging the replacement keeps a change that arrives during this command.
+  const { direct: _, ...replacement } = await replacementBy(shadow, client);
+  return { ...replacement, edits, adapt };
+}
 
 /** @throws CibError unless the user wants to overwrite what the replacement does */
 async function confirmReplacement(

@@ -12,6 +12,7 @@ import {
   noHistory,
   type PastChange,
   pastChanges,
+  placeIn,
   readJournal,
   revisionOf,
 } from '../../../lib/editing/journal.js';
@@ -40,7 +41,7 @@ const LOG_OUTPUT = list(
     command: maybe(text('Command line of the client')),
     node: maybe(text('Node on which the change was made')),
     comment: maybe(text()),
-    shadow: maybe(text('Shadow copy that was committed, or NODE:PATH of a file that was pushed')),
+    shadow: maybe(text('Shadow copy that was committed, or NODE:PATH of a file that was written')),
     schema: maybe(text('Schema that the change selected')),
     objects: maybe(
       list(
@@ -111,7 +112,7 @@ function toLoggedChange(past: PastChange): LoggedChange {
     ...(command === undefined ? {} : { command }),
     ...(node === undefined ? {} : { node }),
     ...(comment === undefined ? {} : { comment }),
-    ...(shadow === undefined ? {} : { shadow }),
+    ...(shadow === undefined ? {} : { shadow: placeIn(shadow) }),
     ...(schema === undefined ? {} : { schema }),
     ...(loggedObjects && { objects: loggedObjects }),
   };
@@ -210,8 +211,11 @@ const firstColumns = ({ revision, time, node, user, client, command }: LoggedCha
 ];
 
 const schemaText = ({ schema }: LoggedChange): string => (schema === undefined ? '' : `(schema ${schema})`);
-const shadowText = ({ shadow }: LoggedChange): string =>
-  shadow === undefined ? '' : `(${shadow.includes('/') ? 'file' : 'shadow copy'} ${shadow})`;
+/** The command line of a load names its file already. */
+const shadowText = ({ shadow, client }: LoggedChange): string =>
+  shadow === undefined || (shadow.includes('/') && client !== 'pcs')
+    ? ''
+    : `(${shadow.includes('/') ? 'file' : 'shadow copy'} ${shadow})`;
 const sudoText = ({ unverifiedSudoUser: name }: LoggedChange): string => (name ? `(sudo by ${name}, unverified)` : '');
 const commentText = ({ comment }: LoggedChange): string => (comment === undefined ? '' : `# ${comment}`);
 

@@ -23,7 +23,7 @@ export interface Apply extends Pick<CommitWords, 'confirmWithin' | 'note' | 'at'
   /** Paths and selectors. The first is a path. */
   readonly words: readonly string[];
   readonly plan: boolean;
-  readonly keepsOperations: boolean;
+  readonly operations: 'keep' | 'end' | undefined;
   /** A file of failover tests that the result must pass. */
   readonly test: string | undefined;
   readonly variableFiles: readonly string[];
@@ -49,7 +49,11 @@ const OPTIONS = {
   snapshot: { flags: ['--snapshot'], value: 'FILE', type: FILE_NAME, summary: 'plan against this file' },
   keepsOperations: {
     flags: ['--keep-operations'],
-    summary: 'keep the stops, moves, bans, standby and maintenance that the files leave out',
+    summary: 'keep every stop, move, ban, standby and maintenance, whatever the files say',
+  },
+  endsOperations: {
+    flags: ['--end-operations'],
+    summary: 'end the stops, moves, bans, standby and maintenance that the files leave out',
   },
   test: withoutKeyword(COMMIT_OPTIONS.test),
   // A file such as 10-web.crm is no time.
@@ -61,22 +65,23 @@ const WORDS = optionsAnd(OPTIONS, many(word(FILE), 1));
 
 export const APPLY_GRAMMAR: Grammar<Apply> = {
   usage:
-    '<path> [<path> ...] [--vars <file>] [--var <name>=<value>] [--plan [--at <time>] [--snapshot <file>]] [--keep-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
+    '<path> [<path> ...] [--vars <file>] [--var <name>=<value>] [--plan [--at <time>] [--snapshot <file>]] [--keep-operations|--end-operations] [--test <file>] [--confirm [<minutes>]] [--comment <text>] [<selector> ...]',
   options: OPTIONS,
   read(reader, session) {
     const { options, input: words } = WORDS.read(reader, session);
-    const { vars, plan, snapshot, keepsOperations } = options;
+    const { vars, plan, snapshot, keepsOperations, endsOperations } = options;
     const { force: _, test, ...commit } = commitWordsOf(options, session);
     reader.expect(SELECTOR);
     if (commit.at !== undefined && !plan) reader.fail('--at requires --plan: a commit cannot be scheduled');
     if (snapshot !== undefined && !plan) reader.fail('--snapshot requires --plan');
+    if (keepsOperations && endsOperations) reader.fail('--keep-operations cannot be combined with --end-operations');
     return {
       words,
       variableFiles: vars,
       givenVariables: options.var,
       snapshot,
       plan,
-      keepsOperations,
+      operations: keepsOperations ? 'keep' : endsOperations ? 'end' : undefined,
       test,
       ...commit,
     };
@@ -126,6 +131,7 @@ const OPTION_ADVICE: ReadonlyMap<string, string> = new Map([
   ['plan', 'write --plan'],
   ['dry-run', 'write --plan'],
   ['keep-operations', 'write --keep-operations'],
+  ['end-operations', 'write --end-operations'],
   ['test', 'write --test'],
   ['force', 'write --force'],
   ['comment', 'write --comment'],

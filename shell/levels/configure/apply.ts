@@ -1,6 +1,7 @@
 import { diff } from '../../../cib/patch/diff.js';
 import { CibError } from '../../../cib/result/error.js';
 import { EXIT_CHANGES, IMPACT_OUTPUT } from '../../../lib/editing/impact.js';
+import { placeOfFile } from '../../../lib/editing/journal.js';
 import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { EMPTY_PLAN_ID } from '../../../lib/editing/transaction.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
@@ -31,7 +32,7 @@ const APPLIED = object({
   impact: maybe(IMPACT_OUTPUT),
   plan_id: PLAN_ID,
   ended: maybe(list('operation', text(), 'The stops, moves, standby and maintenance that the change ends')),
-  kept: maybe(list('operation', text(), 'Those that --keep-operations leaves in place')),
+  kept: maybe(list('operation', text(), 'Those that it leaves in place, although the files lack them')),
   applied: flag('The CIB was changed'),
 });
 type Applied = ValueOf<typeof APPLIED>;
@@ -49,8 +50,9 @@ export const APPLY = command({
     'attributes and constraints that the cluster and its agents maintain. Selectors limit the deletions to the ' +
     'matching objects; every statement is applied. It is idempotent: nothing is written if nothing differs, and --if-plan then accepts any id. Input ' +
     'without statements, or with a reference to an object that would be deleted, is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
-    'It ends the stops, moves, bans, standby and maintenance that the files lack, and says so. --keep-operations ' +
-    'leaves them in place, and lists them.\n\n' +
+    "An operator's stop, move, ban, standby or maintenance stays in place, and is listed. It ends if the files state " +
+    'another value that is new since the last `apply`. One that an `apply` has written ends when the files drop it. ' +
+    '--keep-operations keeps all of these states, and --end-operations ends all that the files lack.\n\n' +
     '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if they would be refused. ' +
     'With --at, it evaluates the rules at another time, as `plan` does. ' +
     'With --snapshot, it plans against the file that `snapshot` saved, and needs no cluster. ' +
@@ -60,7 +62,7 @@ export const APPLY = command({
   examples: [
     'apply cluster.crm',
     'apply cluster.crm --plan',
-    'apply cluster.crm --keep-operations',
+    'apply cluster.crm --end-operations',
     'apply cluster.crm --confirm 5 --comment "release 42"',
     'apply web.crm type:location',
   ],
@@ -94,14 +96,11 @@ export const APPLY = command({
         diff,
         impact ? impactTextFor(session, impact, env['CIB_shadow'] !== undefined) : '',
         kept ? `Left in place: ${kept.join(', ')}.\n` : '',
-        ended && !applied ? `This ${endingText(ended)}.\n` : '',
+        ended && !applied ? `This ends ${ended.join(', ')}.\n` : '',
       ].join('');
     },
   },
 });
-
-const endingText = (operations: readonly string[]): string =>
-  `ends ${operations.join(', ')}; --keep-operations prevents that`;
 
 async function planOnSnapshot(session: Session, snapshot: string, request: Request): Promise<Result> {
   const offline = session.fork();
@@ -120,7 +119,7 @@ async function applyFiles(
   request: Request,
   texts = new Map<string, Promise<string>>(),
 ): Promise<Result> {
-  const { words, plan, test, keepsOperations, variableFiles, givenVariables, ...commit } = request;
+  const { words, plan, test, operations, variableFiles, givenVariables, ...commit } = request;
   const workspace = await session.workspace();
   const { paths, selectors } = pathsAndSelectors(workspace, words);
   const files = sourceFiles(paths);
@@ -148,11 +147,16 @@ async function applyFiles(
   const unknown = unknownIds(workspace, selectors, drafts);
   unlessForced(session)(mistakenOptions(words, unknown));
   const selected = selectDeletable(session, workspace, selectors);
-  const staging = stageDesired(session, workspace, drafts, selected, keepsOperations);
-  const { operations, statedClusterName } = await staging.catch(withFindings);
+  const place = placeOfFile(session.env, paths[0] ?? '');
+  const staging = stageDesired(session, workspace, drafts, selected, {
+    place,
+    operations,
+    endOption: '--end-operations',
+  });
+  const { kept, ended, note, statedClusterName } = await staging.catch(withFindings);
   const deletes = selected.some(({ kind, id }) => !workspace.findAs(kind, id));
   for (const word of unknown) session.say('warning', unknownWord(paths, word, deletes));
-  const listed = operations.length === 0 ? {} : keepsOperations ? { kept: operations } : { ended: operations };
+  const listed = { ...(kept.length > 0 && { kept }), ...(ended.length > 0 && { ended }) };
   const changed = diff(workspace.base, workspace.cib, { ignoreVersion: true, exact: true }).changes.length > 0;
   if (!changed) {
     await (await testGateFor(session, test))?.(workspace.cib, await session.cib());
@@ -168,24 +172,17 @@ async function applyFiles(
       },
     };
   }
-  // A saved file's record has the whole configuration, so it says nothing about one of several files.
-  const [file = ''] = files;
-  const { findSaved, rememberApplied } = await import('../../drafts/saved.js');
-  const found = files.length === 1 && (await findSaved(session, file));
-  if (found) (await import('./load-merge.js')).warnOfOverwritten(session, file, found.saved, workspace);
-  if (listed.ended && !plan) session.say('warning', `this ${endingText(listed.ended)}`);
+  if (listed.ended && !plan) session.say('warning', `this ends ${ended.join(', ')}`);
   const changes = await planOf(workspace.base, workspace.cib, await secretNames(session), workspace.renames);
   const options = {
     ...commit,
+    note: { ...commit.note, shadow: note },
     force: session.options.force,
     isShadow: session.env['CIB_shadow'] !== undefined,
     test,
     statedClusterName,
   };
   const result = await (plan ? planChanges : commitChanges)(session, workspace, changes, options);
-  // With selectors, the result still has others' changes that the files lack.
-  if (result.value?.applied && selectors.length === 0)
-    for (const each of files) await rememberApplied(session, each, workspace.cib);
   return result.value ? { ...result, value: { ...result.value, ...listed } } : result;
 }
 

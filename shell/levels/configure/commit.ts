@@ -26,7 +26,9 @@ export async function commitEdits(session: Session, request: ReviewOptions): Pro
   const { adopt } = await import('../../rebasing.js');
   let version: Version | undefined;
   try {
-    const options = { ...request, isShadow: session.env['CIB_shadow'] !== undefined };
+    const shadow = session.fileNote?.(workspace);
+    const noted = shadow === undefined ? {} : { note: { ...request.note, shadow } };
+    const options = { ...request, ...noted, isShadow: session.env['CIB_shadow'] !== undefined };
     const settings: TransactionSettings = {
       ...(await transactionSettings(session, options, 'commit')),
       advice: undefined,
@@ -42,7 +44,6 @@ export async function commitEdits(session: Session, request: ReviewOptions): Pro
     await reportFailure(session, error);
     return false;
   }
-  for (const callback of session.onCommit.values()) callback();
   keepSteps(session, workspace);
   session.dropWorkspace();
   if (workspace.isResumed && !session.previews)

@@ -1,11 +1,14 @@
 /** Stages texts as the desired configuration, for `apply` and the library. */
+import { APPLY_TAG, authorshipIn, fileNote, KEEPING_APPLY_TAG, NO_AUTHORSHIP } from '../../../lib/editing/journal.js';
 import type { ConfiguredObject, PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { cancelledRemovals, declare } from '../../plan/declare.js';
+import { cancelledRemovals, type Declaration, declare } from '../../plan/declare.js';
 import { clusterNameIn, ignoredAttributes, unstatedAttributes } from '../../plan/maintained.js';
+import { isOfDefaults, type Operations, SWITCH_NAMES } from '../../plan/operations.js';
 import type { Session } from '../../session.js';
 import type { SourceText } from '../../syntax/read.js';
 import { maskAsInSnapshot } from '../secrets.js';
+import { historyOf } from './file-history.js';
 import { selectExisting } from './selection.js';
 import { readSources, unlessForced, warnOfOrder } from './statements.js';
 
@@ -31,22 +34,42 @@ export function selectDeletable(
   return selectExisting(workspace, selectors);
 }
 
+export interface DesiredFiles {
+  /** Names them in the history. */
+  readonly place: string;
+  /** What becomes of all states of operators. By default, those end that the files have written or newly contradict. */
+  readonly operations: 'keep' | 'end' | undefined;
+  /** The option for `end`. */
+  readonly endOption: string;
+}
+
+async function declarationOf(session: Session, { place, operations, endOption }: DesiredFiles): Promise<Declaration> {
+  const journal = await historyOf(session);
+  const { isFromFile, isNew } = journal ? authorshipIn(journal, SWITCH_NAMES, place, 'apply') : NO_AUTHORSHIP;
+  if (operations) return { isNew, ends: () => operations === 'end' };
+  return {
+    isNew,
+    ends: (stored, stated) => isOfDefaults(stored) || isFromFile(stored) || (stated !== undefined && isNew(stated)),
+    advice: `end it with ${endOption}`,
+  };
+}
+
 /**
  * @param selected the objects to delete unless the drafts have them
- * @returns `operations` as `declare` does
+ * @returns `note` is the journal's for the commit
  */
 export async function stageDesired(
   session: Session,
   workspace: Workspace,
   drafts: readonly PlacedDraft[],
   selected: readonly ConfiguredObject[],
-  keepsOperations: boolean,
-): Promise<{ operations: string[]; statedClusterName: string | undefined }> {
+  files: DesiredFiles,
+): Promise<Operations & { note: string; statedClusterName: string | undefined }> {
   await warnOfOrder(session, workspace, drafts);
   const unstated = unstatedAttributes(workspace, drafts);
   const ignored = ignoredAttributes(workspace, drafts);
   const statedClusterName = clusterNameIn(drafts);
-  const operations = declare(workspace, drafts, selected, keepsOperations, unlessForced(session));
+  const operations = declare(workspace, drafts, selected, await declarationOf(session, files), unlessForced(session));
   for (const id of cancelledRemovals(workspace))
     session.say('warning', `this cancels the deletion or rename of ${id}, which another command has begun`);
   if (unstated.length > 0)
@@ -56,5 +79,6 @@ export async function stageDesired(
     );
   if (ignored.length > 0)
     session.say('warning', `these values in the files are ignored, since agents maintain them: ${ignored.join(', ')}`);
-  return { operations, statedClusterName };
+  const note = fileNote(files.place, operations.kept.length > 0 ? KEEPING_APPLY_TAG : APPLY_TAG);
+  return { ...operations, note, statedClusterName };
 }

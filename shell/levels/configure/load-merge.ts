@@ -5,15 +5,17 @@ import type { Side } from '../../../cib/merge/conflict.js';
 import { CibError } from '../../../cib/result/error.js';
 import { resourceView, sectionIn } from '../../../cib/view/view.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
+import type { FileBase } from '../../../lib/editing/journal.js';
 import { revisionIn } from '../../../lib/editing/journal.js';
 import {
   type ConfiguredObject,
   changedObjects,
+  differingObjects,
+  normalized,
   objectKey,
   objectName,
   objectsOf,
 } from '../../../lib/editing/objects.js';
-import { overwrittenBy } from '../../../lib/editing/shadow.js';
 import {
   ConfigurationEditor,
   discardWarnings,
@@ -23,12 +25,13 @@ import {
   Workspace,
 } from '../../../lib/editing/workspace.js';
 import { conflictPolicy } from '../../change/settings.js';
-import { rememberSaved, type SavedFile } from '../../drafts/saved.js';
 import type { Session } from '../../session.js';
 
 interface SavedLoad {
   readonly file: string;
-  readonly saved: SavedFile;
+  readonly base: FileBase;
+  /** The journal's note for the earlier loads, which are part of that base. */
+  readonly note: string;
   /** The command line, quoted in hints. */
   readonly line: string;
   /** The file may refer to objects that it does not define. */
@@ -38,23 +41,28 @@ interface SavedLoad {
   loadInto(workspace: Workspace): Promise<void>;
 }
 
-/** @throws Conflicting, with nothing staged */
-export async function mergeSaved(session: Session, load: SavedLoad): Promise<void> {
-  const { file, line, prefer } = load;
-  const saved = { ...load.saved, applied: undefined };
+/**
+ * @returns false, with nothing staged, if the file is an unedited backup
+ * @throws Conflicting, with nothing staged
+ */
+export async function mergeSaved(session: Session, load: SavedLoad): Promise<boolean> {
+  const { file, line, prefer, note } = load;
+  const { cib: base, wasWritten } = load.base;
   const workspace = await session.workspace();
-  const base = await baseOf(session, saved, workspace.base);
-  if (isSameConfiguration(base, workspace.base)) {
-    await load.loadInto(workspace);
-    return rememberSaved(session, file, { ...saved, base, staged: workspace.cib.clone() });
-  }
-  const edits = await editsOf(load, base, workspace);
+  if (isSameConfiguration(base, workspace.base)) return load.loadInto(workspace).then(() => true);
+  const onBase = await loadOnBase(load);
+  if (onBase && !wasWritten && differingObjects(normalized(base), normalized(onBase.cib)).length === 0) return false;
+  const edits = onBase && !workspace.isChanged ? onBase : await editsOfPresent(load, base, workspace);
   const { cib } = edits;
   const since = `since it was saved at revision ${revisionIn(base)}`;
-  const merged = await new Reconciler(await session.cib(), edits, {
-    ...(await conflictPolicy(session, line, prefer)),
-    problem: `${file} conflicts with changes made ${since}; nothing was loaded`,
-  }).merge(workspace.base);
+  const merged = await new Reconciler(
+    await session.cib(),
+    { base: edits.base, cib, renames: edits.renames, shadow: note },
+    {
+      ...(await conflictPolicy(session, line, prefer)),
+      problem: `${file} conflicts with changes made ${since}; nothing was loaded`,
+    },
+  ).merge(workspace.base);
   const result = editable(workspace.base, merged.cib);
   const changed = changedObjects(workspace.cib, result).filter(({ change }) => change !== 'delete');
   workspace.edit((editor) => {
@@ -68,45 +76,31 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<voi
     session.say('warning', `${file} was merged with changes made ${since}: ${kept.join(', ')}`);
     session.say('warning', `to load the file as it is: ${line} overwrite`);
   }
-  // Edits on an extended base include objects that are not in the file.
-  return rememberSaved(session, file, { ...saved, base, staged: edits.base === base ? cib : undefined });
+  return true;
 }
 
-/** Edits that were committed are part of the base, so that the file can be edited and loaded again. */
-async function baseOf(session: Session, { base, staged, hasCommitted }: SavedFile, current: Element): Promise<Element> {
-  if (!staged) return base;
-  const client = await session.cib();
-  const wouldChange = async (edits: Edits, prefer: Side): Promise<boolean> =>
-    changedObjects(current, (await new Reconciler(client, edits, { prefer }).merge(current)).cib).length > 0;
-  // A commit is atomic: if any of the edits is in effect, the missing ones were reverted afterwards.
-  // If no commit was recorded, an edit that is in effect was made independently of this file.
-  const isCommitted =
-    !(await wouldChange({ base, cib: staged }, 'mine')) ||
-    (hasCommitted && (await wouldChange({ base: staged, cib: base }, 'theirs')));
-  return isCommitted ? editable(base, staged) : base;
-}
-
-/**
- * Apply the file to its saved base. Use the current configuration instead if edits are staged, or if the file refers
- * to objects created after the save.
- */
-async function editsOf({ loadInto, isPartial }: SavedLoad, base: Element, present: Workspace): Promise<Edits> {
-  const onBase = new Workspace(base);
-  if (!present.isChanged) {
-    try {
-      await loadInto(onBase);
-      return onBase;
-    } catch (error) {
-      if (!isPartial || !(error instanceof CibError)) throw error;
-    }
+/** The file's edits of its base; undefined if it refers to objects that were created after the save. */
+async function loadOnBase({ base, loadInto, isPartial }: SavedLoad): Promise<Workspace | undefined> {
+  const workspace = new Workspace(base.cib);
+  try {
+    await loadInto(workspace);
+    return workspace;
+  } catch (error) {
+    if (!isPartial || !(error instanceof CibError)) throw error;
+    return undefined;
   }
+}
+
+/** Applies the file to the current configuration, which may have staged edits. */
+async function editsOfPresent({ loadInto }: SavedLoad, base: Element, present: Workspace): Promise<Edits> {
+  const { ids } = new Workspace(base);
   const mine = new Workspace(present.cib);
   await loadInto(mine);
   // Add resources created after the save to the base, so that the merge does not see both sides creating them.
   const extended = base.clone();
 
   for (const resource of sectionIn(present.base, 'resources')?.elements() ?? []) {
-    const isAddedSinceSave = [...resource.walk()].every(({ id }) => id === undefined || !onBase.ids.has(id));
+    const isAddedSinceSave = [...resource.walk()].every(({ id }) => id === undefined || !ids.has(id));
     if (isAddedSinceSave && mine.find(resource.id ?? '')) sectionIn(extended, 'resources')?.append(resource.clone());
   }
   rebaseStagedObjects(extended, present, mine.cib);
@@ -143,17 +137,4 @@ function rebaseStagedObjects(base: Element, present: Workspace, loaded: Element)
     parent.insert(element.clone(), old ? positionOf(old) : parent.children.length);
     old?.remove();
   }
-}
-
-/**
- * Warn if the staged edits overwrite changes made after the file was saved or last applied. Restoring a deleted object
- * does not count.
- */
-export function warnOfOverwritten(session: Session, file: string, saved: SavedFile, staged: Workspace): void {
-  const base = saved.applied ?? ((saved.hasCommitted && saved.staged) || saved.base);
-  const event = saved.applied ? 'applied' : 'saved';
-  const existing = new Set(objectsOf(staged.base).map(objectName));
-  const names = overwrittenBy(staged.cib, base, staged.base).filter((name) => existing.has(name));
-  if (names.length > 0)
-    session.say('warning', `${file} overwrites changes made since it was ${event}: ${names.join(', ')}`);
 }

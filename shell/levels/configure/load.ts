@@ -1,18 +1,37 @@
 import { CibError, fromFileError } from '../../../cib/result/error.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { liveSource } from '../../../lib/clients/cib/client.js';
 import { update } from '../../../lib/editing/edits.js';
-import { NODE, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../../lib/editing/objects.js';
+import type { Journal } from '../../../lib/editing/journal.js';
+import {
+  authorshipIn,
+  baseOfFile,
+  fileNote,
+  isOutdatedMark,
+  type Mark,
+  markIn,
+  NO_AUTHORSHIP,
+  outdatedFile,
+  placeOfFile,
+  revertsOf,
+  revertWarnings,
+} from '../../../lib/editing/journal.js';
+import { NODE, objectName, objectsOf, type PlacedDraft, PRIMITIVE, PROPERTY } from '../../../lib/editing/objects.js';
+import { overwrittenBy } from '../../../lib/editing/shadow.js';
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { MAX_INPUT_BYTES, tooLarge } from '../../../lib/os/fs/read.js';
 import { decodeContent, readText } from '../../../lib/os/fs/text.js';
 import { choice, type Grammar, optional, sequence, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
-import { updateKeepingState } from '../../plan/declare.js';
+import { keepOperations, updateKeepingState } from '../../plan/declare.js';
 import { clusterState, hasMaintained, keepMaintained, knownState } from '../../plan/maintained.js';
+import { type Ending, isOfDefaults, SWITCH_NAMES } from '../../plan/operations.js';
 import type { Session } from '../../session.js';
 import { isXml } from '../../source/entries.js';
 import type { SourceText } from '../../syntax/read.js';
 import { maskAsInSnapshot } from '../secrets.js';
+import { historyOf, noteFile } from './file-history.js';
 import { readSources, refuseEmpty, unlessForced, warnOfOrder } from './statements.js';
 
 interface Load {
@@ -42,8 +61,9 @@ export const LOAD = command({
     'and the properties that the cluster writes. Both refuse a file without statements, ' +
     'unless crm runs with --force.\n\n' +
     'A file that you wrote with `save` and then edited is merged with the changes made since. `mine` or `theirs` ' +
-    'resolves all conflicts. Loading the file unedited reverts those changes. State that agents keep in the configuration ' +
-    'is not reverted. `overwrite` loads the file as it is, without a merge and with its agent state.',
+    'resolves all conflicts. Loading the file unedited reverts those changes. Any other file is refused if it has edits and would also revert a recent command.\n\n' +
+    "`update` keeps an operator's stop, move, ban, standby and maintenance, unless the file states another value. State that agents keep in the configuration " +
+    'is not reverted. `overwrite` loads the file as it is: without a merge or a refusal, and with its agent state.',
   examples: ['load update extra.crm', 'load xml replace cib.xml', 'load push -'],
   effect: 'edits',
   grammar: GRAMMAR,
@@ -62,32 +82,100 @@ export const LOAD = command({
 
 async function stage(session: Session, workspace: Workspace, load: Load, text: string): Promise<void> {
   const { xml, method, file, resolution } = load;
+  const place = placeOfFile(session.env, file);
   const loadInto = (target: Workspace): Promise<void> => applyText(session, target, load, text, false);
+  const isOnly = !workspace.isChanged;
+  const mark = markIn(text);
   // A configuration without resources, as after `erase`, has nothing to merge with the file.
-  if (resolution === 'overwrite' || workspace.ofKind(PRIMITIVE.name).length === 0) return loadInto(workspace);
-  const { digestOf, findSaved } = await import('../../drafts/saved.js');
-  const found = await findSaved(session, file);
-  if (!found) return applyText(session, workspace, load, text, method !== 'update');
-  const { saved, isRecent } = found;
-  const { mergeSaved, warnOfOverwritten } = await import('./load-merge.js');
-  const isEdited = saved.digest !== digestOf(text);
-  if (isRecent || isEdited) {
-    const line = `load ${xml ? 'xml ' : ''}${method} ${file}`;
-    return mergeSaved(session, {
-      file,
-      saved: isEdited ? { ...saved, digest: undefined } : saved,
-      line,
-      isPartial: method === 'update',
-      prefer: resolution,
-      loadInto,
-    });
+  if (resolution === 'overwrite' || workspace.ofKind(PRIMITIVE.name).length === 0) {
+    await loadInto(workspace);
+    return noteFile(session, workspace, place, place);
   }
-  await applyText(session, workspace, load, text, true);
-  // A backup restores the saved state, whatever has been applied since.
-  warnOfOverwritten(session, file, { ...saved, applied: undefined }, workspace);
+  const journal = await historyOf(session, mark !== undefined);
+  const line = `load ${xml ? 'xml ' : ''}${method} ${file}`;
+  const base = mark && journal && (await baseOfFile(journal, { mark, place }));
+  if (base) {
+    const { mergeSaved } = await import('./load-merge.js');
+    const note = fileNote(place, mark.id);
+    const saved = { file, base, line, note, isPartial: method === 'update', prefer: resolution, loadInto };
+    if (await mergeSaved(session, saved)) return noteFile(session, workspace, isOnly ? note : place, place);
+  } else if (mark && !journal) await refuseUnchecked(session, workspace, mark, file, line);
+  // `edit` leaves the tree that it replaces as it is.
+  const before = workspace.cib;
+  await applyText(session, workspace, load, text, method !== 'update' || mark !== undefined);
+  // An unedited file states nothing new.
+  if (method === 'update')
+    keepOperatorsState(
+      session,
+      workspace,
+      before,
+      base ? () => false : endsByLoad(journal, place),
+      `\`${line} overwrite\``,
+    );
+  if (base) warnOfOverwritten(session, file, base.cib, workspace);
+  else if (journal) {
+    const reverts = revertsOf(journal, { base: before, cib: workspace.cib, now: session.now().getTime(), place });
+    if (reverts.isOutdated && !session.options.force) throw outdatedFile(file, reverts, `\`${line} overwrite\``);
+    for (const warning of revertWarnings(file, reverts)) session.say('warning', warning);
+  }
+  noteFile(session, workspace, place, place);
 }
 
-export async function applyText(
+/** @throws CibError if the user's ACLs hide the history, and the cluster has changed since the file was saved */
+async function refuseUnchecked(
+  session: Session,
+  workspace: Workspace,
+  mark: Mark,
+  file: string,
+  line: string,
+): Promise<void> {
+  if (session.options.force || !liveSource(await session.cib()) || !isOutdatedMark(mark, workspace.base)) return;
+  throw new CibError('old_data', `the configuration has changed since ${file} was saved; nothing was loaded`, {}, [
+    `a merge needs the history, which you cannot read: save the file again, or use \`${line} overwrite\``,
+  ]);
+}
+
+/** A script expects the values that it states. */
+function endsByLoad(journal: Journal | undefined, place: string): Ending['ends'] {
+  const { isFromFile } = journal ? authorshipIn(journal, SWITCH_NAMES, place, 'load') : NO_AUTHORSHIP;
+  return (stored, stated) => stated !== undefined || isOfDefaults(stored) || isFromFile(stored);
+}
+
+function keepOperatorsState(
+  session: Session,
+  workspace: Workspace,
+  before: Element,
+  ends: Ending['ends'],
+  overwrite: string,
+): void {
+  if (before === workspace.cib) return;
+  const { kept } = keepOperations(workspace, before, { ends, advice: `end it with ${overwrite}` });
+  if (kept.length > 0) session.say('warning', `left in place: ${kept.join(', ')}`);
+}
+
+/** Restoring a deleted object does not count. */
+function warnOfOverwritten(session: Session, file: string, base: Element, staged: Workspace): void {
+  const existing = new Set(objectsOf(staged.base).map(objectName));
+  const names = overwrittenBy(staged.cib, base, staged.base).filter((name) => existing.has(name));
+  if (names.length > 0)
+    session.say('warning', `${file} overwrites changes made since it was saved: ${names.join(', ')}`);
+}
+
+/** As `load update`, for statements that a program has generated. */
+export async function updateFromText(
+  session: Session,
+  workspace: Workspace,
+  source: SourceText & { file: string },
+): Promise<void> {
+  const { file, text, variables } = source;
+  const place = placeOfFile(session.env, file);
+  const before = workspace.cib;
+  await applyText(session, workspace, { method: 'update', xml: false, file, variables }, text, false);
+  keepOperatorsState(session, workspace, before, endsByLoad(await historyOf(session), place), '`unset`');
+  noteFile(session, workspace, place, place);
+}
+
+async function applyText(
   session: Session,
   workspace: Workspace,
   load: Omit<Load, 'resolution'> & Pick<SourceText, 'variables'>,

@@ -1,19 +1,22 @@
 import { statSync } from 'node:fs';
 import { isTemporary } from '../../../cib/merge/holds.js';
 import { fromFileError } from '../../../cib/result/error.js';
+import { liveSource } from '../../../lib/clients/cib/client.js';
+import { fileNote, markFor, placeOfFile, withMark } from '../../../lib/editing/journal.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { text as textShape } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
+import { noteFile } from './file-history.js';
 import { SELECTOR } from './selection.js';
 import { shownText, withHoldsReleased } from './show.js';
 
 export const SAVE = command({
   name: 'save',
   summary: 'Write the configuration, or a part of it, to a file',
-  help: 'In crm syntax, or in XML after `xml`; - is standard output. Selectors are those of `show`, but `related:` omits what other services share: templates, and constraints through a tag, template or pattern. `save wiki FILE` writes only the statement of the group wiki: add its members by id or pattern. At the prompt, asks before it overwrites a file. `load` merges your edits of the file with later changes in the cluster.',
+  help: 'In crm syntax, or in XML after `xml`; - is standard output. Selectors are those of `show`, but `related:` omits what other services share: templates, and constraints through a tag, template or pattern. `save wiki FILE` writes only the statement of the group wiki: add its members by id or pattern. At the prompt, asks before it overwrites a file. A comment in the last line names the revision of the cluster, so that `load` can merge your edits of the file with later changes.',
   examples: ['save cluster.crm', 'save xml type:primitive primitives.xml'],
   effect: 'local',
   printsData: true,
@@ -34,22 +37,25 @@ export const SAVE = command({
     },
   },
   async run({ selectors, file }, session) {
-    const workspace = withHoldsReleased(await session.workspace(), isTemporary);
+    const stored = await session.workspace();
+    const workspace = withHoldsReleased(stored, isTemporary);
     const xml = selectors[0] === 'xml';
     const text = xml
       ? (await import('./xml.js')).xmlOf(workspace, selectors.slice(1))
       : await shownText(session, workspace, selectors);
     if (file === '-') return { value: text };
+    const place = placeOfFile(session.env, file);
+    // Only a cluster has a history in which a load can find the base.
+    const mark = liveSource(await session.cib()) && markFor(stored.base, place);
     try {
       if (!(await mayWrite(session, file))) return { failed: true, reason: 'refused' };
-      writeDurably(file, text);
+      writeDurably(file, mark ? withMark(text, mark, xml ? 'xml' : 'crm') : text);
     } catch (error) {
       throw fromFileError(error, file);
     }
-    const { digestOf, rememberSaved } = await import('../../drafts/saved.js');
-    const { base, cib, isChanged } = workspace;
-    const staged = isChanged ? cib.clone() : undefined;
-    await rememberSaved(session, file, { time: session.now().getTime(), base, staged, digest: digestOf(text) });
+    // The file has the staged edits, so their commit is as good as its load.
+    const isWhole = selectors.length === (xml ? 1 : 0);
+    if (mark && isWhole && stored.isChanged) noteFile(session, stored, fileNote(place, mark.id));
     return undefined;
   },
   output: textShape('The file contents'),

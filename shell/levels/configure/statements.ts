@@ -1,12 +1,13 @@
 /** Reads the statements of a file, an edited text or a script. */
 
-import { endedIn, holdsIn, isOfRestart, releaseHolds } from '../../../cib/merge/holds.js';
+import { endedIn, HELD, holdsIn, isOfRestart, releaseHolds } from '../../../cib/merge/holds.js';
 import { CibError, inFile, throwAll } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { OnForceable } from '../../../lib/editing/edits.js';
+import { releaseShownHolds, withoutMark } from '../../../lib/editing/journal.js';
 import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { checkExpansion, substituteAttributes, type Variables } from '../../grammar/variables.js';
@@ -15,6 +16,7 @@ import { forgottenValuesOf } from '../../source/unreplaced.js';
 import { lostBackslashesOf, misjoinsOf } from '../../syntax/continuations.js';
 import { typographicQuotesOf } from '../../syntax/quotes.js';
 import { readTexts, type SourceText } from '../../syntax/read.js';
+import { historyOf } from './file-history.js';
 
 interface Source {
   readonly xml?: boolean;
@@ -81,8 +83,9 @@ export const readStatements = (
 export async function readSources(
   session: Session,
   workspace: Workspace,
-  sources: readonly (Source & SourceText)[],
+  given: readonly (Source & SourceText)[],
 ): Promise<PlacedDraft[]> {
+  const sources = given.map((source) => ({ ...source, text: withoutMark(source.text) }));
   for (const { text, variables } of sources) session.mask.add(text, variables);
   const mistakes = checkPunctuation(session, sources);
   const drafts = await draftsOf(session, workspace, sources).catch((error: unknown) => {
@@ -93,6 +96,12 @@ export async function readSources(
   // XML can bring back the hold of a restart. The DC would end it, and so start what the plan shows as stopped.
   if (sources.some(({ xml }) => xml))
     releaseHolds(drafts.flatMap(({ element }) => holdsIn(element).filter(isOfRestart)).filter(endedIn(workspace.cib)));
+  const objects = drafts.map(({ element }) => element);
+  for (const id of await releaseShownHolds(objects, () => historyOf(session)))
+    session.say(
+      'warning',
+      `target-role=${HELD} of ${id} is ignored: it was the temporary stop of a deletion or rename`,
+    );
   const old = mistakes.filter((error) => isInOldStatement(error, drafts, workspace));
   unlessForced(session)(
     mistakes.filter((error) => !old.includes(error)),

@@ -67,7 +67,7 @@ const CASES: readonly (readonly [route: typeof onCluster, line: string, shows: R
     'configure; delete fencing_topology; fencing_topology n1: spare-ipmi ipmi; delete spare-ipmi',
     /keep their indexes/,
   ],
-  [onFile, 'configure; save $HOME/f; set vip.params.port 81; commit; load replace $HOME/f', /overwrites changes/],
+  [onFile, 'configure save $HOME/f; resource unmanage vip; configure load update $HOME/f', /left in place/],
   [onFile, 'configure primitive p stonith:fence_laws password=MadeUp2 op', /password=\*+/],
   [onFile, 'resource stop ipmi', /every fence device is disabled/],
   [onFile, 'resource param vip set prot 1', /prot.*port/],

@@ -34,7 +34,7 @@ async function configure(...statements: readonly string[]): Promise<void> {
   const primitives = ['fs', 'db', 'app'].map((id) => `primitive ${id} ocf:own:Logged`);
   const text = ['property fencing-enabled=false', ...primitives, ...statements].join('\n');
   writeFileSync(join(directory, 'all.crm'), text);
-  await must('crm -w configure apply all.crm; cibadmin -Q >old.xml; cp old.xml new.xml');
+  await must('crm -w configure apply all.crm --end-operations; cibadmin -Q >old.xml; cp old.xml new.xml');
   writeFileSync(log, '');
 }
 

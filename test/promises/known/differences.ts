@@ -76,6 +76,21 @@ export const DIFFERENCES: readonly Entry[] = [
     }),
   },
   {
+    name: 'A file without a base cannot both edit and revert',
+    kinds: REFUSALS,
+    covers: inEither(
+      (run) =>
+        isRefused(run) &&
+        failsWith(run, /has edits, but would also revert recent changes/) &&
+        (finds(run, 'earlier', 'stopped node', 'by hand') ||
+          run.happened.some(({ value }) => value.kind === 'colleague writes')),
+    ),
+    witness: witness(EDIT_DB, 'shown file', {
+      circumstances: [earlier({ kind: 'stop', target: 'app' })],
+      also: { kind: 'start', target: 'app' },
+    }),
+  },
+  {
     name: 'A file that renames a resource adds a new one',
     kinds: [...FAILURES, 'false refusal'],
     covers: inEither(

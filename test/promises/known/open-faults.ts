@@ -1,5 +1,4 @@
 /** The faults that the law finds, and that are not fixed yet. Delete an entry together with its fault. */
-import { COPY_FAULTS } from './copy-faults.js';
 import type { Entry } from './entry.js';
 
-export const OPEN_FAULTS: readonly Entry[] = COPY_FAULTS;
+export const OPEN_FAULTS: readonly Entry[] = [];

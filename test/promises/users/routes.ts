@@ -101,6 +101,12 @@ async function repositoryFile(job: Job): Promise<string> {
   return path;
 }
 
+/** The repository lacks the states of operators, so no edit of it says that one should end. */
+const endsState = (intent: Intent): boolean =>
+  /^(?:start|clear)$/.test(intent.kind) ||
+  (intent.kind === 'manage' && intent.isOn) ||
+  (/^(?:standby|maintain)/.test(intent.kind) && 'isOn' in intent && !intent.isOn);
+
 const UNFOLLOWED: readonly Follow[] = ['no'];
 const WAITS: readonly Follow[] = ['no', 'wait'];
 const LIBRARY_FOLLOWS: readonly Follow[] = ['no', 'follow', 'rollback'];
@@ -145,7 +151,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
   },
   'applied file': {
     follows: FOLLOWS,
-    takes: isEdit,
+    takes: (forms, intents) => isEdit(forms, intents) && !intents.some(endsState),
     run: async (job) => job.user.crm(`configure apply ${await repositoryFile(job)}`, optionsOf(job)),
   },
   page: {
@@ -241,7 +247,7 @@ export const ROUTES: Readonly<Record<string, Route>> = {
     run: (job) =>
       job.user.library(`apply the edited configuration in a transaction (${job.follow})`, async (calls) => {
         const transaction = await beginTransaction(calls, {});
-        await transaction.apply(await showXml(job, editedXml(job, await presentCib(job))));
+        await transaction.apply(await showXml(job, editedXml(job, await presentCib(job))), { endOperations: true });
         await job.user.program.step('pause');
         return transaction.commit(libraryOptions(job));
       }),

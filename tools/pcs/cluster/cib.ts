@@ -10,8 +10,9 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
 import { requireCapability } from '../../../lib/clients/cib/capabilities.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
-import { recordedRootIn, withRecordedBase, withRecordedRoot } from '../../../lib/editing/journal.js';
+import { markFor, markIn, placeOfFile, withMark } from '../../../lib/editing/journal.js';
 import type { RemovalPolicy } from '../../../lib/editing/transaction.js';
+import { readCurrent } from '../../../lib/editing/workspace.js';
 import { readPlainText } from '../../../lib/os/fs/text.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { editorOf, userCommand } from '../../../lib/os/processes/user-command.js';
@@ -24,7 +25,7 @@ import { pushRemovalPolicy } from '../resource/removal.js';
 import { verification } from '../status/cluster.js';
 import { verifyLevels } from '../stonith/levels.js';
 import { runTool } from '../system/tool.js';
-import { mergePushed, pushedName, rebased } from './push-merge.js';
+import { mergePushed, rebased } from './push-merge.js';
 
 const SCOPES = [
   'acls',
@@ -72,7 +73,7 @@ export async function showCib(words: readonly string[], context: PcsContext): Pr
   const scopeArgs = scope === undefined ? [] : ['--scope', scope];
   const isRecorded = file !== undefined && !context.env['CIB_file'] && !context.env['CIB_shadow'];
   // It is read first: a base that is newer than the section would make a push revert the change between them.
-  const root = isRecorded && scope !== undefined ? await queryRoot(context) : undefined;
+  const whole = isRecorded && scope !== undefined ? await liveConfiguration(context) : undefined;
   const { status, output, errorOutput } = await runTool(context, 'cibadmin', ['--local', '--query', ...scopeArgs]);
   if (status !== 0) {
     const missing = status === 105 && scope !== undefined;
@@ -82,19 +83,20 @@ export async function showCib(words: readonly string[], context: PcsContext): Pr
   }
   if (file === undefined) return { text: () => [output.trimEnd()] };
   if (context.has('dry-run')) return { text: () => [`The CIB would be written to '${file}'.`] };
+  const base = isRecorded && scope === undefined ? parseXml(output) : whole;
+  const mark = base && markFor(base, placeOfFile(context.env, file));
   try {
-    writeDurably(file, root ? withRecordedRoot(output, root) : isRecorded ? withRecordedBase(output) : output);
+    writeDurably(file, mark ? withMark(output, mark, whole ? 'xml' : 'root') : output);
   } catch (error) {
     throw new Refused(`Unable to write to file '${file}', ${reasonOf(error, file).split(':')[0]}`);
   }
   return undefined;
 }
 
-/** The root of the live CIB, without its children. */
-async function queryRoot(context: PcsContext): Promise<Element | undefined> {
+async function liveConfiguration(context: PcsContext): Promise<Element | undefined> {
   const client = await context.cib().catch(ignoreCibError);
   if (!client || !liveSource(client)) return undefined;
-  return (await client.call({ operation: 'query', options: { noChildren: true } }).catch(ignoreCibError))?.output;
+  return (await readCurrent(client).catch(ignoreCibError))?.cib;
 }
 
 /** `pcs cluster cib-push` */
@@ -110,17 +112,17 @@ async function push(words: readonly string[], context: PcsContext, exported?: El
   if (scope !== undefined && cib.name !== scope && ![...cib.walk()].some(({ name }) => name === scope)) {
     throw new Refused(`unable to push cib, scope '${scope}' not present in new cib`);
   }
-  context.pushed = pushedName(context, file);
+  const place = placeOfFile(context.env, file);
+  context.pushed = place;
   // The patch reports a base that cannot be read.
   const original =
     base === undefined || !existsSync(base) ? undefined : tryOrUndefined(() => parseXml(readPlainText(base)));
   const merged = original && (await rebased(context, original, cib));
   if (merged) await patchCib(context, merged.before, merged.after, pushRemovalPolicy(context));
   else if (base === undefined) {
-    const section = SCOPES.includes(cib.name) && (scope ?? cib.name) === cib.name ? cib.name : undefined;
-    const source = exported ?? (section === undefined ? undefined : recordedRootIn(readPlainText(file)));
-    if (!(await mergePushed(context, cib, context.pushed, scope ?? section, source)))
-      await replace(context, file, scope);
+    const request = { operation: 'replace', section: scope, input: cib } as const;
+    const mark = markIn(readPlainText(file));
+    if (!(await mergePushed(context, file, { request, mark, place, exported }))) await replace(context, file, scope);
   } else if (!(await patch(context, ['--original', base, '--new', file], pushRemovalPolicy(context)))) {
     context.reports.info('The new CIB is the same as the original CIB, nothing to push.');
     return;

@@ -1,83 +1,55 @@
 /** Keeps `cib-push` from reverting the changes that were made after the file's export. */
 
-import { resolve } from 'node:path';
-import { configurationOf, isSameConfiguration } from '../../../cib/merge/configuration.js';
-import { withoutStaleHolds } from '../../../cib/merge/holds.js';
+import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { mergeThreeWay } from '../../../cib/merge/merge.js';
-import { versionOf } from '../../../cib/patch/patchset.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
-import { sectionIn } from '../../../cib/view/view.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../../lib/command/crm-conf.js';
-import { baseOfExport, readJournal, revisionIn } from '../../../lib/editing/journal.js';
+import { type PushedFile, pushOf, revertWarnings } from '../../../lib/editing/journal.js';
 import { conflictText, readCurrent } from '../../../lib/editing/workspace.js';
-import { hostNameOf } from '../../../lib/os/lab.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
 import { pushRemovalPolicy } from '../resource/removal.js';
 
-/** The journal records a push under this name. */
-export const pushedName = ({ env }: PcsContext, file: string): string => `${hostNameOf(env)}:${resolve(file)}`;
-
-/** The base with the file's version of the scope. */
-function editedBy(base: Element, file: Element, scope = 'configuration'): Element {
-  const cib = configurationOf(base).clone();
-  const configuration = cib.child('configuration') as Element;
-  if (scope === 'configuration') {
-    configuration.remove();
-    cib.append((file.child('configuration') ?? file).clone());
-  } else {
-    const old = sectionIn(cib, scope);
-    const position = old && configuration.children.indexOf(old);
-    old?.remove();
-    const section = sectionIn(file, scope);
-    if (section) configuration.insert(section.clone(), position ?? configuration.children.length);
-  }
+/** The base with the file's configuration. */
+function editedBy(base: Element, file: Element): Element {
+  const cib = base.cloneShallow();
+  for (const configuration of file.elements('configuration')) cib.append(configuration.clone());
   cib.append(new Element('status'));
   return cib;
 }
 
 /**
- * Merges a file's edits with the cluster's later changes.
- * @param exported the CIB of which the file is an edited section, or only its root
- * @returns false if the file can replace the configuration: nothing has changed since its export, or that is unknown
+ * Writes a file without reverting the cluster's later changes.
+ * @returns false if the file still has to replace the configuration
  * @throws Refused
  */
-export async function mergePushed(
-  context: PcsContext,
-  file: Element,
-  name: string,
-  scope: string | undefined,
-  exported?: Element,
-): Promise<boolean> {
+export async function mergePushed(context: PcsContext, name: string, file: PushedFile): Promise<boolean> {
+  const { reports, world } = context;
   const client = await context.cib().catch(ignoreCibError);
-  if (!client || !liveSource(client) || !(exported ?? file.child('configuration'))) return false;
-  const journal = await readJournal(client, { configuration: true }).catch(ignoreCibError);
-  const base = exported?.child('configuration')
-    ? exported
-    : journal && (await baseOfExport(journal, exported ?? file, name).catch(ignoreCibError));
-  if (!journal || !base || isSameConfiguration(base, editedBy(base, journal.cib, scope))) return false;
-  const [fileAdmin, fileEpoch] = versionOf(file, [0, 0, 0]);
-  const [admin, epoch] = versionOf(journal.cib, [0, 0, 0]);
-  // Pacemaker's rules refuse an older CIB, and let one with a higher admin_epoch win.
-  if (scope === undefined && (fileAdmin !== admin || fileEpoch < epoch)) return false;
-  const cib = withoutStaleHolds(editedBy(base, file, scope), journal.cib);
-  if (scope === undefined && file.has('validate-with')) cib.set('validate-with', file.get('validate-with') as string);
-  if (isSameConfiguration(withoutStaleHolds(base, journal.cib), cib)) {
-    context.reports.forceableError(
-      `The file has no new edits, so pushing it would only revert the changes since revision ${revisionIn(base)}`,
+  const push = client && (await pushOf(client, file, () => world.now()));
+  if (!push) return false;
+  const { edits, later, reverts } = push;
+  if (later?.action === 'restore')
+    reports.forceableError(
+      `The file has no new edits, so pushing it would only revert the changes since revision ${later.since}`,
     );
-    context.reports.check();
-    return false;
-  }
+  else if (reverts.isOutdated)
+    reports.forceableError(
+      `The file has edits, but would also revert recent changes:${reverts.changes.map((each) => `\n  ${each}`).join('')}\nNothing was pushed`,
+    );
+  else for (const warning of revertWarnings(name, reverts)) reports.warning(warning);
+  reports.check();
+  context.pushed = push.note;
+  if (!edits) return false;
   try {
-    await context.write({ base, cib, shadow: name }, pushRemovalPolicy(context));
+    await context.write(edits, pushRemovalPolicy(context));
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     throw new Refused(['unable to push cib', error.located, ...error.details].join('\n'));
   }
-  context.reports.info(`Merged with the changes since revision ${revisionIn(base)}`);
+  if (later?.action === 'merge') reports.info(`Merged with the changes since revision ${later.since}`);
   return true;
 }
 

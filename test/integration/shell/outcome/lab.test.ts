@@ -232,7 +232,7 @@ t.test('so is one whose blocking stop has not failed yet', async (t) => {
   const { output } =
     await sh(`crm -w configure primitive jam ocf:own:Server params config=jammed meta target-role=Stopped
     echo 'primitive jam ocf:own:Server params config=jammed op stop on-fail=block' >$T/jam.crm
-    crm --rollback-on-failure configure apply $T/jam.crm type:alert >$T/jam.out 2>&1 &
+    crm --rollback-on-failure configure apply $T/jam.crm --end-operations type:alert >$T/jam.out 2>&1 &
     until grep -q 'but failed' $T/jam.out; do sleep 0.1; done
     crm configure confirm || :; echo >${gate}; wait $! || cat $T/jam.out; stonith_admin --history '*'`);
   t.match(output, /its rollback has failed.*blocked, and may still run: jam/s);

@@ -83,11 +83,13 @@ for (const [begin, end, name] of OPERATIONS) {
     const apply = `configure apply ${join(directory, 'wanted.crm')}`;
     t.ok(await run(apply, begin), output());
     const operated = saved();
-    await run(`${apply} --plan`);
+    await run(`${apply} --end-operations --plan`);
     t.equal(result().status, 2);
-    t.match(output(), `This ends ${name}; --keep-operations prevents that.`);
-    t.ok(await run(`${apply} --keep-operations`));
-    t.equal(output(), `Nothing to change.\nLeft in place: ${name}.\n`);
+    t.match(output(), `This ends ${name}.`);
+    for (const option of ['', '--keep-operations']) {
+      t.ok(await run(`${apply} ${option}`));
+      t.equal(output(), `Nothing to change.\nLeft in place: ${name}.\n`);
+    }
     t.equal(saved(), operated);
     t.ok(await run(end, `${apply} --plan`));
     t.equal(result().status, 0, `no drift after ${end}: ${output()}`);

@@ -100,7 +100,10 @@ t.test(
       const cib = parseXml(text);
       for (const status of cib.elements('status')) status.children.length = 0;
       const workspace = new Workspace(cib);
-      declare(workspace, readText(showAll(cib), parseContextFor(workspace)), workspace.objects);
+      declare(workspace, readText(showAll(cib), parseContextFor(workspace)), workspace.objects, {
+        ends: () => false,
+        isNew: () => false,
+      });
       t.same(diff(cib, workspace.cib, { ignoreVersion: true, exact: true }).changes, [], name);
     }
   },

@@ -147,17 +147,17 @@ scenario('the merged configuration is verified', async (t) => {
 const REPLACEMENTS: Readonly<Record<string, (t: Test) => Promise<string>>> = {
   'a snapshot': () => crm('cib commit s replace'),
   'commit replace': () => copy('configure delete a').then(() => crm('cib commit s replace')),
-  'crm_shadow --force': () => copy('configure delete a').then(async () => (await shadowTool('-C s -f')).stderr),
+  'crm_shadow --force': async () => (await shadowTool('-C s -f')).stderr,
   'an import over a copy': async (t) => {
     await copy('configure delete a');
     await crm(`cib import ${file('shadow.s')} s`);
     t.match(await shadowTool('-C s --merge'), { stderr: /has no base/ });
-    return crm('cib commit s');
+    return crm('cib commit s replace');
   },
   'a copy of an older release': async () => {
     await copy('configure delete a');
     rmSync(file('.base.s'));
-    return crm('cib commit s');
+    return crm('cib commit s replace');
   },
 };
 
@@ -172,6 +172,13 @@ for (const [name, commit] of Object.entries(REPLACEMENTS)) {
     t.equal(await show(), before);
   });
 }
+
+scenario('crm_shadow --force merges a copy that has edits', async (t) => {
+  await crm('configure primitive theirs Dummy');
+  await copy('configure primitive mine Dummy');
+  t.match(await shadowTool('-C s -f'), { code: 0 });
+  t.match(await show(), /primitive mine.*primitive theirs/s);
+});
 
 scenario('a snapshot is not restored by merge, or while edits are staged', async (t) => {
   await crm('configure primitive theirs Dummy');

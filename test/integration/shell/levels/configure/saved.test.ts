@@ -2,14 +2,18 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { bench } from '../../../../shell/harness.js';
+import { serveCib } from '../../../../harness/served-cib.js';
+import { bench, SMALL } from '../../../../shell/harness.js';
 
 const FENCE = 'location drbd-fence-by-handler-r0-dbs dbs rule $role=Promoted -inf: #uname ne alpha';
 
 async function site(t: Test) {
   const directory = t.testdir();
-  const own = bench(directory);
-  const colleague = bench(directory);
+  await serveCib(t, SMALL);
+  const options = { clock: Date.now };
+  const own = bench(directory, options);
+  const colleague = bench(directory, options);
+  for (const { session } of [own, colleague]) delete session.env['CIB_file'];
   const file = join(directory, 'saved.crm');
   const others = async (...lines: string[]): Promise<string> => {
     colleague.output();
@@ -81,7 +85,7 @@ t.test('an unedited file is a backup, and so is any file after erase', async (t)
   const { run, output, file, others, edit, show } = await site(t);
   const before = await show();
   await run(`configure save ${file}`);
-  t.equal(readFileSync(file, 'utf8'), before);
+  t.equal(readFileSync(file, 'utf8').replace(/^# exported at .*\n$/m, ''), before);
   await others('set a.size 2');
   t.ok(await run(`configure load replace ${file}`));
   t.match(output(), 'overwrites changes made since it was saved: primitive a');
@@ -91,22 +95,19 @@ t.test('an unedited file is a backup, and so is any file after erase', async (t)
   t.equal(await show(), before.replace('size=1', 'size=3'));
 });
 
-t.test("apply warns of others' changes, but not of its own earlier ones", async (t) => {
-  const { run, output, file, others, edit } = await site(t);
-  await run(`configure save ${file}`);
-  writeFileSync(`${file}.more`, 'primitive more Thing\n');
-  edit('size=1', 'size=2');
-  t.ok(await run(`configure apply ${file} ${file}.more`));
-  edit('size=2', 'size=3');
-  t.ok(await run(`configure apply ${file}`));
-  t.notMatch(output(), 'overwrites');
-  await others('set a.size 4');
-  t.ok(await run(`configure apply ${file}`));
-  t.match(output(), 'overwrites changes made since it was applied: primitive a\n');
-  await others('primitive theirs Thing');
-  edit('size=3', 'size=5');
-  t.ok(await run(`configure apply ${file} a`, `configure apply ${file}`));
-  t.match(output(), /overwrites .*primitive theirs/, 'also of those that a selector has spared');
+t.test('a copy merges too, and the mark is never stored', async (t) => {
+  const { run, file, others, show } = await site(t);
+  await run(`configure save ${file}`, `configure save ${file}.theirs`);
+  const copy = (from: string, to: string, text: string) => writeFileSync(to, readFileSync(from, 'utf8') + text);
+  copy(`${file}.theirs`, `${file}.theirs`, 'primitive theirs Thing\n');
+  await others(`load push ${file}.theirs`);
+  copy(file, `${file}.copy`, 'primitive mine Thing\n');
+  t.ok(await run(`configure load push ${file}.copy`));
+  t.match(await show(), /primitive mine.*primitive theirs/s, "a colleague's load of the same revision is no base");
+  t.notMatch(await show(), 'exported');
+  t.ok(await run(`configure load push ${file}`));
+  t.notMatch(await show(), 'primitive mine', 'the original takes the edit back');
+  t.match(await show(), 'primitive theirs');
 });
 
 t.test('loading a backup warns of what has been applied together with it', async (t) => {

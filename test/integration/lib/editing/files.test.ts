@@ -1,0 +1,212 @@
+/** What files do to the states of operators, and to the changes of colleagues. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t, { type Test } from 'tap';
+import { AGENT_SUFFIX } from '../../../../lib/clients/cib/protocol.js';
+import { runCommandLine } from '../../../harness/command-line.js';
+import { serveCib } from '../../../harness/served-cib.js';
+import { SMALL } from '../../../shell/harness.js';
+
+const DAY_MS = 24 * 3_600_000;
+
+const definition = (db = '', size = 1): string =>
+  `node 1: alpha\nproperty stonith-enabled=false\nprimitive db Thing params size=${size} ${db}\nprimitive app Thing params port=1\n`;
+
+async function cluster(t: Test) {
+  const HOME = t.testdir();
+  const env = { HOME, CIB_shadow_dir: HOME, OCF_ROOT: join(HOME, 'ocf'), CRM_CONFIG_FILE: join(HOME, 'crm.conf') };
+  writeFileSync(env.CRM_CONFIG_FILE, '[core]\nignore_missing_metadata = yes\n');
+  const clock = { now: Date.now(), stepMs: 2000 };
+  let recorded = '';
+  await serveCib(
+    t,
+    SMALL,
+    () => clock.now,
+    () => recorded,
+  );
+  const run = async (line: string, suffix = '') => {
+    clock.now += clock.stepMs;
+    recorded = line + suffix;
+    const { code, stdout, stderr } = await runCommandLine(line, { env, now: new Date(clock.now) });
+    return { code, output: stdout + stderr };
+  };
+  const must = async (...lines: string[]): Promise<string> => {
+    let output = '';
+    for (const line of lines) {
+      const result = await run(line);
+      if (result.code !== 0) throw new Error(`${line}\n${result.output}`);
+      output = result.output;
+    }
+    return output;
+  };
+  const write = (text: string, name = 'f'): void => writeFileSync(join(HOME, name), text);
+  const edit = (from: string | RegExp, to: string): void =>
+    write(readFileSync(join(HOME, 'f'), 'utf8').replace(from, to));
+  write(definition());
+  await must(APPLY);
+  return { run, must, write, edit, clock, show: () => must('crm configure show') };
+}
+
+const APPLY = 'crm configure apply $HOME/f';
+const UPDATE = 'crm configure load update $HOME/f';
+const STOP = 'crm resource stop db';
+const STARTED = 'meta target-role=Started';
+
+for (const [operation, state] of [
+  [STOP, 'target-role=Stopped'],
+  ['crm resource ban db beta', 'cli-ban-db'],
+  ['crm node standby alpha', 'standby=on'],
+  ['crm maintenance on', 'maintenance-mode=true'],
+] as const)
+  t.test(`files keep the state of ${operation}`, async (t) => {
+    const { must, write, show } = await cluster(t);
+    await must(operation);
+    write(definition('', 2));
+    t.match(await must(APPLY), 'Left in place');
+    write(definition('', 3));
+    await must(UPDATE);
+    for (const part of [state, 'size=3']) t.match(await show(), part);
+    t.match(await must(`${APPLY} --end-operations`), 'this ends');
+    t.notMatch(await show(), state);
+  });
+
+t.test('apply ends a state only by a value that is new', async (t) => {
+  const { must, write, show } = await cluster(t);
+  await must(STOP);
+  write(definition(STARTED));
+  await must(`${APPLY} --keep-operations`);
+  t.match(await show(), 'Stopped');
+  await must(APPLY);
+  t.notMatch(await show(), 'Stopped');
+  await must(STOP);
+  write(definition(STARTED, 2));
+  await must(APPLY, 'pcs resource enable db', 'pcs resource disable db', APPLY);
+  t.match(await show(), 'Stopped');
+  write(`${definition(STARTED, 2)}property maintenance-mode=false\n`);
+  await must('crm resource start db', APPLY, 'crm maintenance on', APPLY);
+  t.match(await show(), 'maintenance-mode=true', 'a value that had no effect when it was added is not new');
+});
+
+for (const command of [APPLY, UPDATE])
+  t.test(`${command} ends the stop that the file has dropped`, async (t) => {
+    const { must, write, show } = await cluster(t);
+    write(definition('meta target-role=Stopped'));
+    await must(command);
+    write(definition());
+    await must(command);
+    t.notMatch(await show(), 'Stopped');
+  });
+
+t.test('load update sets a stated value, unless the file has other edits', async (t) => {
+  const { run, must, write, show } = await cluster(t);
+  await must(STOP);
+  write(definition(STARTED, 2));
+  t.match(await run(UPDATE), { code: 1, output: /db: meta target-role .*crm resource stop db.*overwrite/s });
+  write(definition(STARTED));
+  t.match(await must(UPDATE), 'reverts a recent change');
+  t.notMatch(await show(), 'Stopped');
+});
+
+const PUSH = 'pcs cluster cib-push $HOME/f --config';
+const REPLACE = 'cibadmin --replace --scope configuration --xml-file $HOME/f';
+const COMMIT = 'crm cib commit copy';
+const CHANGE = 'crm resource param db set size 9';
+const PORT = /(?<=port=|"port" value=")\d/;
+
+for (const [save, write, overwrite] of [
+  ['crm configure show > $HOME/f', UPDATE, `${UPDATE} overwrite`],
+  ['pcs cluster cib --config > $HOME/f', PUSH, `${PUSH} --force`],
+  ['cibadmin --query --scope configuration > $HOME/f', REPLACE, `${REPLACE} --force`],
+  ['cibadmin --query > $HOME/f', COMMIT, `${COMMIT} replace`],
+] as const) {
+  const exported = async (t: Test, port: string, change: string, suffix = '') => {
+    const site = await cluster(t);
+    await site.must(save);
+    site.edit(/ cib-last-written="[^"]*"/, '');
+    site.edit(PORT, port);
+    site.write(definition('', 9), 'other');
+    t.match(await site.run(change, suffix), { code: 0 });
+    if (write === COMMIT) await site.must('crm cib import $HOME/f copy');
+    return site;
+  };
+
+  t.test(`without a base, ${write}`, async (t) => {
+    t.test('is refused if it has edits and reverts a command', async (t) => {
+      const { run, must, show } = await exported(t, '2', CHANGE);
+      const { code, output } = await run(write);
+      t.not(code, 0);
+      t.match(output, /primitive db: size .*resource param db set/);
+      t.match(await show(), /port=1.*size=9/s);
+      await must(overwrite);
+      t.match(await show(), /port=2.*size=1/s);
+    });
+    for (const [name, port, change, suffix, laterMs] of [
+      ['restores a backup', '1', CHANGE, '', 0],
+      ["reverts an agent's write", '2', CHANGE, AGENT_SUFFIX, 0],
+      ['reverts an earlier load', '2', 'crm configure load update $HOME/other', '', 0],
+      ['reverts an old command', '2', CHANGE, '', 8 * DAY_MS],
+    ] as const)
+      t.test(name, async (t) => {
+        const { must, show, clock } = await exported(t, port, change, suffix);
+        clock.now += laterMs;
+        await must(write);
+        t.match(await show(), new RegExp(`port=${port}.*size=1`, 's'));
+      });
+  });
+}
+
+for (const save of ['pcs cluster cib $HOME/f', 'cibadmin --query > $HOME/f', 'crm configure save xml $HOME/f'])
+  for (const write of [PUSH, REPLACE, COMMIT])
+    t.test(`${write} merges after ${save}`, async (t) => {
+      const { must, edit, show } = await cluster(t);
+      if (!save.startsWith('cibadmin') && write !== COMMIT) await must('cibadmin --bump');
+      await must(save, CHANGE);
+      for (const port of ['2', '1']) {
+        edit(PORT, port);
+        await must(...(write === COMMIT ? ['crm -F cib import $HOME/f copy'] : []), write);
+        t.match(await show(), new RegExp(`port=${port}.*size=9`, 's'));
+      }
+    });
+
+t.test('a root that fits two revisions is no base', async (t) => {
+  const { run, must, edit, clock } = await cluster(t);
+  await must('crm resource param db set size 2', 'cibadmin --query > $HOME/f');
+  clock.now -= clock.stepMs;
+  clock.stepMs = 0;
+  await must(CHANGE);
+  edit(PORT, '2');
+  edit(/ epoch="\d+"/, ' epoch="99"');
+  t.match(await run(PUSH), { code: 1, output: 'would also revert' });
+});
+
+t.test('a script can delete a resource, and load another version of it', async (t) => {
+  const { must, write, show } = await cluster(t);
+  write(definition('', 2));
+  await must('crm configure delete db', UPDATE);
+  t.match(await show(), 'size=2');
+});
+
+t.test('STOPPED is a stop unless the resource has had a hold', async (t) => {
+  const { must, write, show } = await cluster(t);
+  const pair = 'id="r.held-for-removal-7-was-Started" name="target-role" value="STOPPED"';
+  await must(
+    `cibadmin --modify --xml-text '<primitive id="db"><meta_attributes id="m"><nvpair ${pair}/></meta_attributes></primitive>'`,
+  );
+  const shown = await show();
+  await must(`cibadmin --delete --xml-text '<meta_attributes id="m"/>'`);
+  write(shown);
+  t.match(await must(UPDATE), 'target-role=STOPPED of db is ignored');
+  t.notMatch(await show(), /stopped/i);
+  write('primitive new Thing meta target-role=STOPPED');
+  await must(UPDATE);
+  t.match(await show(), 'STOPPED');
+});
+
+t.test('no force stores a mask in the cluster', async (t) => {
+  const { run, write, show } = await cluster(t);
+  for (const mask of ['****', '******']) {
+    write(`primitive new${mask.length} Thing params password=${mask}`);
+    t.match(await run(UPDATE.replace('crm', 'crm -F')), { code: 1, output: 'the value of password is' });
+    t.notMatch(await show(), 'primitive new');
+  }
+});
