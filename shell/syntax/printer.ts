@@ -181,9 +181,10 @@ export class ConfigurationPrinter {
       }
       assignIds(draft.element, element, new Set());
       resolveReferences(draft.element, (id) => this.byId.get(id)?.element);
-      return sameMeaning(element, draft.element, (child) =>
-        child.name === REFERENCE ? this.byId.get(child.get('id') ?? '')?.element : child,
-      );
+      return sameMeaning(element, draft.element, (child) => {
+        if (child.name === 'operations' && child.flat.length + child.children.length === 0) return undefined;
+        return child.name === REFERENCE ? this.byId.get(child.get('id') ?? '')?.element : child;
+      });
     } catch (error) {
       if (error instanceof CibError) return false;
       throw error;

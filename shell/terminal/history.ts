@@ -12,8 +12,8 @@ export interface HistoryFile {
 }
 
 function pathFor(env: Environment): string | undefined {
-  const base = env['XDG_DATA_HOME'] ?? (env['HOME'] === undefined ? undefined : `${env['HOME']}/.local/share`);
-  return base === undefined ? undefined : `${base}/crmsh/history`;
+  const base = env['XDG_DATA_HOME'] || (env['HOME'] && `${env['HOME']}/.local/share`);
+  return base ? `${base}/crmsh/history` : undefined;
 }
 
 export function openHistory(env: Environment): HistoryFile {

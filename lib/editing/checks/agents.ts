@@ -12,7 +12,7 @@ import { type AgentFinding, checkOperations, checkParameters } from '../../agent
 import type { AgentMetadata } from '../../agents/metadata.js';
 import { ignoredAdviceText, raisedTimeouts } from '../../agents/raised-timeouts.js';
 import { STAND_IN_DESCRIPTION } from '../../agents/stand-ins/metadata.js';
-import { nearest } from '../../command/suggest.js';
+import { isNearMiss, nearest } from '../../command/suggest.js';
 import type { ObjectChange } from '../objects/changes.js';
 
 import type { ConfiguredObject } from '../objects/configured.js';
@@ -88,11 +88,13 @@ function hintedParameter({ unknown, ...finding }: AgentFinding): Hinted {
   return { ...finding, ...didYouMean(nearest(unknown.name, [...unknown.known, ...KEYWORDS])) };
 }
 
-/** The installed agent with the most similar type. Ties prefer the same class and provider. */
+/** The installed agent with the most similar type. Ties prefer the same class and provider, and another class needs nearly the same type. */
 export function nearestAgent(agent: AgentName, candidates: readonly AgentName[]): string | undefined {
   const similarity = ({ standard, provider }: AgentName): number =>
     Number(standard === agent.standard) + Number(provider === agent.provider);
-  const installed = candidates.toSorted((a, b) => similarity(b) - similarity(a));
+  const installed = candidates
+    .filter(({ standard, type }) => standard === agent.standard || isNearMiss(agent.type, type))
+    .toSorted((a, b) => similarity(b) - similarity(a));
   const type = nearest(
     agent.type,
     installed.map((each) => each.type),

@@ -67,11 +67,13 @@ export class Pairs {
     const { parent } = resource;
     // The clone inside a bundle is implicit, so it cannot hold attributes.
     if (isClone(parent) && !bundleOf(parent)) {
-      if (this.has(resource, target)) return [resource];
+      // A clone has no utilization of its own.
+      if (target.set === 'utilization' || this.has(resource, target)) return [resource];
       return instead(parent, `Performing ${verb} of '${name}' on '${parent.id}', the parent of '${id}'`);
     }
     if (parent || !isClone(resource)) return [...this.descendantsWith(resource, target), resource];
     const [child] = resource.children;
+    if (isPrimitive(child) && target.set === 'utilization') return [child];
     if (!isPrimitive(child) || !this.has(child, target)) return [resource];
     const exists = `A value for '${name}' already exists in child '${withoutInstance(child.id)}'`;
     return instead(child, `${exists}, performing ${verb} on that instead of '${id}'`);

@@ -1,4 +1,5 @@
 /** Sets and deletes pairs in a copy of the configuration, and keeps the small requests that would do the same. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { releaseHolds } from '../../../cib/merge/holds.js';
@@ -14,6 +15,7 @@ import {
   withoutRuleBased,
 } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
+import { sanitizeId } from '../../../cib/xml/name.js';
 import { xpathLiteral } from '../../../cib/xpath/literal.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { createPair } from '../../clients/cib/create-pair.js';
@@ -112,7 +114,8 @@ export class AttributeWriter {
     const id = withoutInstance(holder.id);
     const place =
       target.setId === undefined ? setForModify(owner, set, name, `${id}-${set}`, ids) : { id: target.setId };
-    const pair = new Element('nvpair', { id: target.pairId ?? freeId(`${place.id}-${name}`, ids), name, value });
+    const pairId = target.pairId ?? freeId(sanitizeId(`${place.id}-${name}`), ids);
+    const pair = new Element('nvpair', { id: pairId, name, value });
     const input = new Element(owner.name, { id }, [new Element(set, place, [pair.clone()])]);
     ids.add(place.id);
     (owner.child(set, place.id) ?? owner.append(new Element(set, place))).append(pair);

@@ -1,4 +1,5 @@
 /** Sets and removes the values that paths name, all in one edit. */
+
 import { CibError } from '../../../cib/result/error.js';
 import {
   holdsEndedBy,
@@ -19,6 +20,7 @@ import type { ConfigurationEditor } from './configuration.js';
 import { setAttribute } from './meta.js';
 import { needsOwnOperations, ownOperations } from './operations.js';
 import type { Remark } from './remove.js';
+import { remove } from './remove.js';
 import type { Workspace } from './workspace.js';
 
 export interface ValueChange extends ValuePlace {
@@ -223,8 +225,10 @@ function unshare(editor: ConfigurationEditor, shared: Element, removed: readonly
     if (!user || removed.includes(referrer)) continue;
     editor.changed.add(user.id);
     if (!referrer.has('id-ref')) {
-      editor.detach(referrer);
-      remark(`hanging ${referrer.name}:${referrer.id} deleted`);
+      const isLastOfTag = user.element.name === 'tag' && user.element.elements().length === 1;
+      remark(isLastOfTag ? `hanging tag:${user.id} deleted` : `hanging ${referrer.name}:${referrer.id} deleted`);
+      if (isLastOfTag) remove(editor, [user.id], remark);
+      else editor.detach(referrer);
       continue;
     }
     const copy = withoutIds(shared);

@@ -5,6 +5,7 @@ import type { PatchChange } from '../../../cib/patch/patchset.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { loadEngine, selectElements } from '../../../cib/xpath/select.js';
 import { type ConfiguredObject, maskedPatch, noSuchObject } from '../../../lib/editing/objects.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, text } from '../../../lib/shape/shape.js';
@@ -116,7 +117,10 @@ export const DIFF = command({
     const secret = await secretNames(session);
     if (xml || session.answer) {
       const patch = diff(from.cib, to.cib, { ignoreVersion: true });
-      const changes = patch.changes.filter((change) => idsAround(change).some((id) => isSelected({ id })));
+      await loadEngine();
+      const changes = patch.changes.filter(
+        (change) => ids.length === 0 || idsAround(change, from.cib).some((id) => isSelected({ id })),
+      );
       return { value: describePatchset(maskedPatch({ ...patch, changes }, secret)) };
     }
     const plan = (await planOf(from.cib, to.cib, secret, renamesBetween(from, to) ?? [])).filter(
@@ -149,13 +153,15 @@ async function namesObject(session: Session, from: NamedConfiguration, word: str
   throw new CibError('EINVAL', `${word} names both an object and ${kind}: ${forObject}; ${forOther}`);
 }
 
-/** The ids of the element that a change concerns, of its ancestors, and of the elements that it creates. */
-const idsAround = (change: PatchChange): (string | undefined)[] => [
-  ...change.path.split('/').map((step) => /\[@id='([^']*)'\]/.exec(step)?.[1]),
-  ...(change.operation === 'create' && change.node.kind === 'element'
-    ? [...change.node.walk()].map(({ id }) => id)
-    : []),
-];
+/** The ids of the element that a change concerns, of its ancestors, and of the elements that it creates or deletes. */
+function idsAround(change: PatchChange, before: Element): (string | undefined)[] {
+  const created = change.operation === 'create' && change.node.kind === 'element' ? [change.node] : [];
+  const whole = change.operation === 'delete' ? selectElements(before, change.path) : created;
+  return [
+    ...change.path.split('/').map((step) => /\[@id='([^']*)'\]/.exec(step)?.[1]),
+    ...whole.flatMap((element) => [...element.walk()].map(({ id }) => id)),
+  ];
+}
 
 const linesIn = (text: string): string[] => text.split('\n').slice(0, -1);
 

@@ -9,13 +9,27 @@ import { elementOfMatch, matchesOf, type XpathMatch } from '../../../lib/editing
 import type { Session } from '../../session.js';
 import { secretNames } from '../secrets.js';
 
+const OF_STATUS = /^(?:status|node_state|transient_attributes|lrm(?:_resources?|_rsc_op)?|tickets|ticket_state)$/;
+
+/** The configuration, with the present status if the expression names one of its elements. */
+async function searchedBy(session: Session, cib: Element, expression: string): Promise<Element> {
+  const names = expression.replace(/'[^']*'|"[^"]*"|@[\w.-]+/g, ' ').match(/[\w.-]+/g) ?? [];
+  if (!names.some((name) => OF_STATUS.test(name))) return cib;
+  const { output } = await (await session.cib()).call({ operation: 'query', section: 'status' });
+  const whole = cib.clone();
+  whole.child('status')?.remove();
+  if (output) whole.append(output.clone());
+  return whole;
+}
+
 /** @throws CibError `ENXIO` if nothing matches */
 export async function shownMatches(
   session: Session,
-  cib: Element,
+  configuration: Element,
   expression: string,
 ): Promise<{ path: string; text: string }[]> {
   const secret = await secretNames(session);
+  const cib = await searchedBy(session, configuration, expression);
   const scalar = await evaluateScalar(cib, expression, secret);
   if (scalar !== undefined) return [{ path: expression, text: scalar }];
   return matchesOf(cib, expression).map((match) => ({ path: pathTo(match), text: renderMatch(match, secret) }));

@@ -113,7 +113,7 @@ export const XPATH = command({
   name: 'xpath',
   later: true,
   summary: 'Show or edit the parts of the configuration that an XPath expression selects',
-  help: '`show` prints the matches, or the value of an expression such as count(//op). `set` sets XML attributes on every matching element. `delete` removes matching attributes, or matching elements with their contents and whatever refers to them. `edit` opens the matches in an editor. `add` inserts an XML element into every matching element, and generates the ids that it lacks. Changes are staged like any other edit. An expression that matches nothing is an error. The status section is not searched.',
+  help: '`show` prints the matches, or the value of an expression such as count(//op). `set` sets XML attributes on every matching element. `delete` removes matching attributes, or matching elements with their contents and whatever refers to them. `edit` opens the matches in an editor. `add` inserts an XML element into every matching element, and generates the ids that it lacks. Changes are staged like any other edit. An expression that matches nothing is an error. `show` also searches the status section if the expression names one of its elements, such as node_state.',
   examples: [
     "xpath show //primitive[@type='IPaddr2']/@id",
     "xpath set //op[@name='monitor'] timeout=60s",

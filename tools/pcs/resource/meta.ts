@@ -125,7 +125,9 @@ async function checkGuestMeta(
   const { reports } = context;
   checkValue(reports, changes, 'remote-connect-timeout', TIME, { removable: true });
   checkValue(reports, changes, 'remote-port', PORT, { removable: true });
-  const [name, address] = ['remote-node', 'remote-addr'].map((each) => changes.get(each));
+  const [name, address] = ['remote-node', 'remote-addr'].map((each) =>
+    changes.get(each) === current.get(each) ? undefined : changes.get(each),
+  );
   if (name !== undefined || address !== undefined) {
     checkGuestConflicts(context, cib, await knownNodes(context, cib), name ?? '', address);
   }

@@ -24,6 +24,7 @@ async function atPrompt(options: BenchOptions = {}) {
 const REFUSED: [line: string, error: string][] = [
   ['primitive x Thnig', 'ocf:heartbeat:Thnig: no such resource agent (did you mean ocf:heartbeat:Thing?)'],
   ['primitive x ocf:hartbeat:thing', 'ocf:hartbeat:thing: no such resource agent (did you mean ocf:heartbeat:Thing?)'],
+  ['primitive x lsb:thong', 'lsb:thong: no such resource agent'],
   ['primitive x Unheard0f', 'ocf:heartbeat:Unheard0f: no such resource agent'],
   ['primitive x Thing ipp=1', 'x: parameter "ipp" is not known (did you mean ip?)'],
   ['primitive x Thing parms ip=1', 'x: parameter "parms" is not known (did you mean params?)'],

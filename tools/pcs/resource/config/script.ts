@@ -122,7 +122,7 @@ const values = (title: string, sets: readonly SetData[], reports: Reports): stri
 const options = (title: string, pairs: Pairs): string[] => (pairs.length === 0 ? [] : [`${title}${shellPairs(pairs)}`]);
 
 const description = ({ id, description: text }: ResourceData): string[] =>
-  text ? [command(['pcs', 'cib', 'element', 'description', id, text])] : [];
+  text ? [command(['pcs', 'cib', 'element', 'description', ...(text.startsWith('-') ? ['--'] : []), id, text])] : [];
 
 function primitiveCommands(primitive: PrimitiveData, reports: Reports, bundle?: string): string[] {
   const { standard, provider, type } = primitive.agent_name;
