@@ -1,6 +1,7 @@
 /** A monitor has failed, succeeded again, and was then cancelled for a promotion that did not happen. */
-import { parameterDigest } from '../../../cib/cluster/operations/digest.js';
+
 import t from 'tap';
+import { parameterDigest } from '../../../cib/cluster/operations/digest.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
 import { primitive } from '../../harness/cib.js';
