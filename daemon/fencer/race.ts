@@ -33,20 +33,32 @@ interface Answer {
   readonly result: DeviceResult;
 }
 
-/** The plugins of cluster-glue report their own state, and a mapped action means something else. */
-const hasStatus = (device: Device): boolean =>
-  device.agent.startsWith('fence_') && supports(device, 'status') && agentAction(device, 'status') === 'status';
+/** SBD's `status` fails without any one of its disks, although a majority can fence. Its `list` reads all that are left. */
+const queryOf = (device: Device): 'status' | 'list' => (SBD_AGENTS.includes(device.agent) ? 'list' : 'status');
 
-/** SBD's "off" means only that the slot has a message. */
-const cutsPower = (device: Device): boolean => !unfences(device) && !SBD_AGENTS.includes(device.agent);
+/** The plugins of cluster-glue report their own state, and a mapped action means something else. */
+function hasStatus(device: Device): boolean {
+  const query = queryOf(device);
+  const isMapped = ['status', query].some((action) => agentAction(device, action) !== action);
+  return device.agent.startsWith('fence_') && supports(device, query) && !isMapped;
+}
+
+/** A `list` also succeeds if it reaches no disk. */
+const hasAnswered = ({ device, result }: Answer): boolean =>
+  queryOf(device) === 'list'
+    ? succeeded(result) && result.output.trim() !== ''
+    : succeeded(result) || reportsOff(result);
+
+const cutsPower = (device: Device): boolean => !unfences(device) && queryOf(device) === 'status';
 
 const refusal = (reason: string): DeviceResult => ({ status: 'error', exitStatus: 1, reason, output: '' });
 
 function failedQuery(answers: readonly Answer[], target: string): DeviceResult | undefined {
-  const failed = answers.find(({ result }) => !succeeded(result) && !reportsOff(result));
+  const failed = answers.find((answer) => !hasAnswered(answer));
   if (!failed) return undefined;
   const { status, exitStatus, reason, diagnostics } = failed.result;
-  const cause = reason || (status === 'done' ? `exit status ${exitStatus}` : statusText(status));
+  const exit = exitStatus === 0 ? 'no disk lists a node' : `exit status ${exitStatus}`;
+  const cause = reason || (status === 'done' ? exit : statusText(status));
   const text = `Could not query the status of ${target} using ${failed.device.id}: ${cause}`;
   return { ...refusal(text), ...(diagnostics !== undefined && { diagnostics }) };
 }
@@ -136,14 +148,14 @@ export class Race implements Gate {
     const { held, host } = this;
     const { id: operation, timeout, client } = this.operation;
     const answers: Answer[] = [];
-    const request = { action: 'status', target, timeout, delay: 0, client, operation, isForFencing: true };
+    const request = { target, timeout, delay: 0, client, operation, isForFencing: true };
     if (devices.length === 0) done(answers);
     for (const device of devices) {
       const onResult = (result: DeviceResult): void => {
         answers.push({ device, result });
         if (answers.length === devices.length && this.held === held) done(answers);
       };
-      host.local.start(request, [device.id], onResult, host.now());
+      host.local.start({ ...request, action: queryOf(device) }, [device.id], onResult, host.now());
     }
   }
 

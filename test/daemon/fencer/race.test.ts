@@ -111,8 +111,16 @@ const STORIES: Readonly<Record<string, Story>> = {
     events: '10 a status n1, 10 b status n1, 25 a off n1, 25 b off n1, 25 a on n1, 25 b on n1, 25 success',
   },
   "SBD's off does not end the wait": {
-    devices: { sbd: OFF },
-    events: '10 sbd status n1, 25 sbd reboot n1, 25 success',
+    devices: { sbd: { ...OFF, lists: 'n1,n1' } },
+    events: '10 sbd list n1, 25 sbd reboot n1, 25 success',
+  },
+  'SBD fences without one of its disks, which fails its status': {
+    devices: { sbd: { ...BOTH, fails: 'status', lists: 'n1,n1' } },
+    events: '10 sbd list n1, 25 sbd reboot n1, 25 success',
+  },
+  'no wait begins while SBD reaches none of its disks': {
+    devices: { sbd: BOTH },
+    events: '10 sbd list n1, 10 failed',
   },
   "a disk's off does not end the wait": {
     devices: disk({ is_off: 'n1' }),
@@ -165,7 +173,7 @@ const STORIES: Readonly<Record<string, Story>> = {
 async function pairWith(setup: Setup): Promise<Fencers> {
   const fencers = new Fencers();
   fencers.hasTwoNode = true;
-  fencers.describe = async () => ({ ...TRAITS, actions: [...TRAITS.actions, 'status'] });
+  fencers.describe = async () => ({ ...TRAITS, actions: [...TRAITS.actions, 'status', 'list'] });
   for (const id of [1, 2]) await fencers.start(id);
   fencers.configure(setup);
   return fencers;
