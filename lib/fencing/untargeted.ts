@@ -35,6 +35,6 @@ export async function untargetedDevices(
   return found;
 }
 
-/** One line for each such device, with its fix. */
-export const untargetedLines = async (cib: Element, agents?: Pick<AgentCatalog, 'metadata'>): Promise<string[]> =>
-  (await untargetedDevices(cib, agents)).map((each) => `${targetProblemText(each)}. Run: ${targetFix(each.id)}`);
+/** The problem with its fix. */
+export const untargetedLine = (problem: TargetProblem): string =>
+  `${targetProblemText(problem)}. Run: ${targetFix(problem.id)}`;

@@ -5,7 +5,7 @@ import { Unsupported } from '../../cib/upgrade/from-3.10/unsupported.js';
 import { resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { AgentCatalog } from '../agents/catalog.js';
-import { untargetedLines } from '../fencing/untargeted.js';
+import { untargetedDevices, untargetedLine } from '../fencing/untargeted.js';
 import type { Runner } from '../hosts/runner.js';
 
 export const FINDING_CODES = [
@@ -55,7 +55,11 @@ export const fenceTargetFindings = async (
   cib: Element,
   agents: AgentCatalog | undefined,
 ): Promise<MigrationFinding[]> =>
-  (await untargetedLines(cib, agents)).map((text) => ({ level: 'error', code: 'fence-target', text }));
+  (await untargetedDevices(cib, agents)).map((each) => ({
+    level: 'error',
+    code: 'fence-target',
+    text: untargetedLine(each),
+  }));
 
 function primitiveFindings(primitive: Element, unsupported: Unsupported): MigrationFinding[] {
   const { id } = primitive;

@@ -2,9 +2,7 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
-import { agentCatalog } from '../../agents/catalog.js';
 import { ignoredAdviceWarnings } from '../../agents/raised-timeouts.js';
-import { untargetedLines } from '../../fencing/untargeted.js';
 import { reportStep, runOperation, type Step } from '../../hosts/driver.js';
 import { everywhere } from '../../hosts/fanout.js';
 import { namesInConfiguration } from '../../hosts/members.js';
@@ -30,6 +28,7 @@ import {
   savePreviousBuild,
   surveyNode,
 } from './builds.js';
+import { checkFenceTargets } from './fence-targets.js';
 import { checkUpgradable, installedBuild, planRestarts } from './plan.js';
 import { checkRemoteNodes } from './remote-nodes.js';
 import { batchSteps, finishSteps, localTools, stackOf } from './steps.js';
@@ -144,12 +143,6 @@ async function plan(
     ...(batches.length > 0 ? restarts : finishSteps(maintenanceWith(record), [])),
     reportStep(() => setup.note(result)),
   ];
-}
-
-/** An earlier build may still use such a device, so the upgrade would leave a node without fencing. */
-async function checkFenceTargets({ context }: Setup, cib: Element): Promise<void> {
-  const lines = await untargetedLines(cib, agentCatalog(context.env));
-  if (lines.length > 0) throw new CibError('EINVAL', `Cannot upgrade: ${lines.join('\n')}`);
 }
 
 /** @param builds those that will run afterwards */

@@ -11,6 +11,7 @@ import { migrate } from '../../../../lib/setup/migration/migrate.js';
 import { upgrade } from '../../../../lib/setup/upgrade/upgrade.js';
 import { interruptible } from '../../../../shell/interruption.js';
 import { setupFor } from '../../../../shell/levels/cluster/host-engine.js';
+import { pairs } from '../../../harness/cib.js';
 import { repository } from '../../../harness/repository.js';
 import { scaled } from '../../../harness/scale.js';
 import { type FakeNode, LOCK } from '../../../lib/hosts/fake.js';
@@ -285,6 +286,36 @@ t.test('maintenance mode is not set behind a rule of the default property set', 
   cluster.otherSets = `<cluster_property_set id="cib-bootstrap-options">${rule}</cluster_property_set>`;
   const dryRun: Operation = { ...UPGRADE, run: (setup) => UPGRADE.run({ ...setup, isDryRun: true }) };
   for (const operation of [dryRun, UPGRADE]) t.match(await run(cluster, operation), /depends on a rule/);
+});
+
+t.test('upgrade stops at a BMC with several targets, and at one without any that a node needs', async (t) => {
+  const bmc = (id: string, list = ''): string => {
+    const parameters = pairs('instance_attributes', id, { ip: '192.0.2.1', ...(list && { pcmk_host_list: list }) });
+    return `<primitive id="${id}" class="stonith" type="fence_ipmilan">${parameters}</primitive>`;
+  };
+  const complete = bmc('first', 'host') + bmc('second', 'beta');
+  const cases: readonly (readonly [devices: string, hasFencing: boolean, refusal: RegExp | undefined])[] = [
+    [bmc('odd', 'host beta'), true, /^Cannot upgrade: odd .*one target \(it has host, beta\).*set pcmk_host_list/],
+    [complete + bmc('odd', 'host beta'), true, /^Cannot upgrade: odd .*exactly one target/],
+    [bmc('first', 'host') + bmc('odd'), true, /^Cannot upgrade: odd .*until it has a target/],
+    [complete + bmc('odd'), true, undefined],
+    [bmc('odd'), false, undefined],
+  ];
+  for (const [devices, hasFencing, refusal] of cases) {
+    const cluster = clusterFor(UPGRADE);
+    cluster.otherResources = devices;
+    cluster.options.set('stonith-enabled', String(hasFencing));
+    cluster.writeCib(cluster.site.shell.node('host'));
+    if (refusal) {
+      for (const dryRun of [true, false]) t.match(await run(cluster, UPGRADE, dryRun), refusal);
+      t.same([...cluster.daemons.values()], [PREVIOUS, PREVIOUS]);
+      t.notOk(isLocked(cluster) || cluster.options.has('maintenance-mode'));
+    } else {
+      t.equal(await run(cluster, UPGRADE), undefined);
+      t.same([...cluster.daemons.values()], [INSTALLED, INSTALLED]);
+      t.match(cluster.site.shell.output(), /odd .*until it has a target/);
+    }
+  }
 });
 
 t.test("a failed query does not end the operator's own maintenance mode", async (t) => {

@@ -31,6 +31,8 @@ export class RunningSite {
   readonly options = new Map([['stonith-enabled', 'false']]);
   /** Further property sets, as XML. They have no effect on the simulation. */
   otherSets = '';
+  /** Further resources, as XML. They never run. */
+  otherResources = '';
   readonly standby = new Set<string>();
   /** The nodes that have a transient attribute, which ends with their daemons. */
   readonly scored: Set<string>;
@@ -193,7 +195,7 @@ export class RunningSite {
     return cibWith({
       crm_config: this.otherSets + [...this.options].map(option).join(''),
       nodes: this.members.map(node).join(''),
-      resources: primitive('web', meta('web', { 'resource-stickiness': 100 })),
+      resources: primitive('web', meta('web', { 'resource-stickiness': 100 })) + this.otherResources,
       status: online.map((name) => this.nodeState(name)).join(''),
     }).replace('<cib ', '<cib dc-uuid="1" have-quorum="1" ');
   }
