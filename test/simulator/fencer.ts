@@ -37,11 +37,13 @@ export interface PowerHardware {
   /** For all nodes alike. */
   isReachable(): boolean;
   isOff(target: string): boolean;
+  /** For how long an agent waits for the answer to a lost query before it repeats that, or gives up. */
+  hangMs(): number;
 }
 
 /** As ipmitool does, an agent repeats an unanswered request at this interval, and gives up after this time. */
 const REPEAT_MS = 1000;
-const GIVE_UP_MS = 20_000;
+export const GIVE_UP_MS = 20_000;
 
 /** The fence device of all nodes: what was really switched, and when. */
 export class FakePower {
@@ -73,8 +75,12 @@ export class FakePower {
     return new Promise((resolve) => {
       const exit = (exitStatus: number): void => resolve({ status: 'done', exitStatus, reason: '', output: '' });
       const send = (): void => {
-        if (!hardware.isReachable()) host.after(REPEAT_MS, timeline.now < giveUpAt ? send : () => exit(1));
-        else if (action !== 'off' && action !== 'reboot') exit(action === 'status' && hardware.isOff(target) ? 2 : 0);
+        const isQuery = action !== 'off' && action !== 'reboot';
+        if (!hardware.isReachable()) {
+          const pause = Math.max(REPEAT_MS, isQuery ? hardware.hangMs() : 0);
+          const left = giveUpAt - timeline.now;
+          host.after(Math.min(pause, left), pause < left ? send : () => exit(1));
+        } else if (isQuery) exit(action === 'status' && hardware.isOff(target) ? 2 : 0);
         else {
           const switchingMs = hardware.switchingMs();
           timeline.after(switchingMs, () => {

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import type { Member } from '../../../../lib/clients/membership/membership.js';
+import { GIVE_UP_MS } from '../../fencer.js';
 import type { Features } from '../features.js';
 import { metaAttributes } from '../operator.js';
 import type { Run } from '../run.js';
@@ -53,24 +54,25 @@ const ROUNDS = 6;
 
 interface Outage {
   readonly switchingMs: () => number;
+  readonly hangMs: () => number;
   /** For how long from the split on the devices are unreachable. */
   readonly devicesMs: number;
   readonly splitMs: number;
 }
 
 /** @returns the nodes that are still on afterwards */
-async function survivorsOf(run: Run, { switchingMs, devicesMs, splitMs }: Outage): Promise<Member[]> {
+async function survivorsOf(run: Run, { switchingMs, hangMs, devicesMs, splitMs }: Outage): Promise<Member[]> {
   const { site, faults } = run;
   const { nodelist, timeline } = site;
   const reachableAt = timeline.now + devicesMs;
   const isOff = (name: string): boolean => site.machineOf(name) === undefined;
-  site.power.hardware = { switchingMs, isReachable: () => timeline.now >= reachableAt, isOff };
+  site.power.hardware = { switchingMs, hangMs, isReachable: () => timeline.now >= reachableAt, isOff };
   faults.rebootsFencedNodes = false;
   faults.cutOff([site.random.pick(nodelist)]);
   await run.pass(splitMs);
   site.cutOff = [];
   site.rewire();
-  await run.pass(Math.max(0, devicesMs - splitMs) + 120_000);
+  await run.pass(Math.max(0, devicesMs - splitMs) + 180_000);
   return nodelist.filter(({ name }) => !isOff(name));
 }
 
@@ -78,8 +80,9 @@ async function serveOn(run: Run, node: Member): Promise<void> {
   for (const resource of ['a', 'b']) await place(run, resource, node);
 }
 
-const survivesOutages: Scenario = {
-  features: PAIR,
+/** A hanging query and the device's time together must fit into a step. */
+const survivesOutages = (stepMs: number): Scenario => ({
+  features: { ...PAIR, options: { 'fencing-race-delay': `${stepMs}ms` } },
   async play(run) {
     const { site } = run;
     const { random } = site;
@@ -87,20 +90,22 @@ const survivesOutages: Scenario = {
     for (let round = 0; round < ROUNDS; round++) {
       const splitMs = random.between(10_000, 150_000);
       const devicesMs = random.pick([0, splitMs, splitMs, random.between(0, 150_000)]);
-      const switchingMs = (): number => random.between(100, STEP_MS - SKEW_MS);
-      const survivors = await survivorsOf(run, { switchingMs, devicesMs, splitMs });
+      const longestHang = random.pick([0, Math.min(GIVE_UP_MS, stepMs - SKEW_MS - 1000)]);
+      const hangMs = (): number => random.pick([0, longestHang]);
+      const switchingMs = (): number => random.between(100, stepMs - SKEW_MS - longestHang);
+      const survivors = await survivorsOf(run, { switchingMs, hangMs, devicesMs, splitMs });
       assert.notEqual(survivors.length, 0, `both nodes are off (split ${splitMs} ms, devices ${devicesMs} ms)`);
       site.bootAll();
       await run.until('all nodes have joined', () => run.oracle.isAsConfigured);
     }
   },
-};
+});
 
 /** The documented limit, which shows that the devices can switch both nodes off. */
 const isTooSlow: Scenario = {
   features: PAIR,
   async play(run) {
-    const outage = { switchingMs: () => STEP_MS + 2 * SKEW_MS, devicesMs: 0, splitMs: 120_000 };
+    const outage = { switchingMs: () => STEP_MS + 2 * SKEW_MS, hangMs: () => 0, devicesMs: 0, splitMs: 120_000 };
     assert.deepEqual(await survivorsOf(run, outage), []);
     run.site.bootAll();
     await run.until('all nodes have joined', () => run.oracle.isAsConfigured);
@@ -109,7 +114,8 @@ const isTooSlow: Scenario = {
 
 export const SPLITS: Readonly<Record<string, Scenario>> = {
   'a split of two nodes leaves one survivor, with every acknowledged change': leavesOneSurvivor({ hasTwoNode: true }),
-  'one of two nodes survives an outage that also cuts off their power devices': survivesOutages,
+  'one of two nodes survives an outage that also cuts off their power devices': survivesOutages(STEP_MS),
+  'a race delay of 30 s covers queries that hang for their whole timeout': survivesOutages(2 * STEP_MS),
   'power devices that are slower than the race delay switch both nodes off': isTooSlow,
   'a split of two nodes with a quorum device leaves one survivor, with every acknowledged change': leavesOneSurvivor({
     hasQdevice: true,
