@@ -27,9 +27,14 @@ const LOGIN = {
  * Guards a test file that boots hosts: builds the image, then runs the file again in a network namespace.
  * @param packages further Debian packages in the image
  * @param prepare other work that needs the network
+ * @param programs further programs that the test needs on this machine
  */
-export const withDebianHosts = (packages: readonly string[] = [], prepare?: () => void): boolean =>
-  inNamespace(['mmdebstrap', 'dpkg-deb', 'nft'], () => {
+export const withDebianHosts = (
+  packages: readonly string[] = [],
+  prepare?: () => void,
+  programs: readonly string[] = [],
+): boolean =>
+  inNamespace(['mmdebstrap', 'dpkg-deb', 'nft', ...programs], () => {
     debianImage(packages);
     prepare?.();
   });
