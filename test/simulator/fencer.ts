@@ -38,7 +38,7 @@ export interface PowerHardware {
   isReachable(): boolean;
   isOff(target: string): boolean;
   /** For how long an agent waits for the answer to a lost query before it repeats that, or gives up. */
-  hangMs(): number;
+  hangMs(target: string): number;
 }
 
 /** As ipmitool does, an agent repeats an unanswered request at this interval, and gives up after this time. */
@@ -77,7 +77,7 @@ export class FakePower {
       const send = (): void => {
         const isQuery = action !== 'off' && action !== 'reboot';
         if (!hardware.isReachable()) {
-          const pause = Math.max(REPEAT_MS, isQuery ? hardware.hangMs() : 0);
+          const pause = Math.max(REPEAT_MS, isQuery ? hardware.hangMs(target) : 0);
           const left = giveUpAt - timeline.now;
           host.after(Math.min(pause, left), pause < left ? send : () => exit(1));
         } else if (isQuery) exit(action === 'status' && hardware.isOff(target) ? 2 : 0);

@@ -112,10 +112,40 @@ const isTooSlow: Scenario = {
   },
 };
 
+/** The second node serves, and its query hangs for the default step beyond an outage that ends as it begins. */
+const hangsForAStep = (stepMs: number, survivors: number): Scenario => ({
+  features: { ...PAIR, options: { 'fencing-race-delay': `${stepMs}ms` } },
+  async play(run) {
+    const { site, faults } = run;
+    const { timeline } = site;
+    const [first, second] = site.nodelist as [Member, Member];
+    await serveOn(run, second);
+    let reachableAt = Infinity;
+    const isOff = (name: string): boolean => site.machineOf(name) === undefined;
+    const hangMs = (target: string): number => {
+      if (target !== first.name) return 0;
+      reachableAt = timeline.now + 1;
+      return STEP_MS;
+    };
+    const isReachable = (): boolean => timeline.now >= reachableAt;
+    site.power.hardware = { switchingMs: () => 2 * SKEW_MS, hangMs, isReachable, isOff };
+    faults.rebootsFencedNodes = false;
+    faults.cutOff([first]);
+    await run.pass(180_000);
+    assert.equal(site.nodelist.filter(({ name }) => !isOff(name)).length, survivors);
+    site.cutOff = [];
+    site.rewire();
+    site.bootAll();
+    await run.until('all nodes have joined', () => run.oracle.isAsConfigured);
+  },
+});
+
 export const SPLITS: Readonly<Record<string, Scenario>> = {
   'a split of two nodes leaves one survivor, with every acknowledged change': leavesOneSurvivor({ hasTwoNode: true }),
   'one of two nodes survives an outage that also cuts off their power devices': survivesOutages(STEP_MS),
   'a race delay of 30 s covers queries that hang for their whole timeout': survivesOutages(2 * STEP_MS),
+  'a query that hangs for a whole race delay switches both nodes off': hangsForAStep(STEP_MS, 0),
+  'with twice that race delay one node survives it': hangsForAStep(2 * STEP_MS, 1),
   'power devices that are slower than the race delay switch both nodes off': isTooSlow,
   'a split of two nodes with a quorum device leaves one survivor, with every acknowledged change': leavesOneSurvivor({
     hasQdevice: true,
