@@ -8,6 +8,7 @@ import {
   hasMaskedPart,
   MASK,
   RECIPIENT,
+  type Reading,
   replaceSecretParts,
   SECRET_NAMES,
   type SecretPart,
@@ -56,7 +57,7 @@ function storedValuesIn(root: Element): (field: Field) => string[] {
  * A mask for which the CIB had no value is stored as it is.
  * @throws CibError `EINVAL` if a mask could stand for several values
  */
-export function keepMaskedValues(editor: Editor): void {
+export function keepMaskedValues(editor: Editor, reading?: Reading): void {
   const elements = maskedBy(editor);
   if (elements.length === 0) return;
   // In the copy, a removed element has its parent again.
@@ -64,7 +65,7 @@ export function keepMaskedValues(editor: Editor): void {
   for (const element of elements) {
     for (const own of fieldsOf(element.cloneShallow(), (_, value) => isMasked(value))) {
       const field = { ...own, element };
-      const kept = new Set(storedValues(field).map((value) => restored(field, value)));
+      const kept = new Set(storedValues(field).map((value) => restored(field, value, reading)));
       if (kept.size > 1 || kept.has(undefined)) throw ambiguity(field);
       for (const value of kept) editor.setAttribute(element, field.attribute, value as string);
     }
@@ -95,11 +96,11 @@ const ambiguity = ({ element, name, attribute }: Field): CibError =>
   );
 
 /** @returns undefined if a masked part has no single original */
-function restored({ name, value, attribute }: Field, stored: string): string | undefined {
+function restored({ name, value, attribute }: Field, stored: string, reading?: Reading): string | undefined {
   if (value === WITHHELD_DIGEST) return attribute.endsWith('digest') ? stored : value;
   if (value === HIDDEN) return name === '' && attribute !== 'value' ? value : stored;
-  if (value === stored || value === withMaskedParts(name, stored, 'request')) return stored;
-  const parts = secretParts(name, stored, 'request');
+  if (value === stored || value === withMaskedParts(name, stored, reading)) return stored;
+  const parts = secretParts(name, stored, reading);
   let isAmbiguous = false;
   const original = ({ label, text }: SecretPart): string => {
     if (parts.length === 0 || !MASK.test(text)) return text;
@@ -107,6 +108,6 @@ function restored({ name, value, attribute }: Field, stored: string): string | u
     isAmbiguous ||= first === undefined || others.length > 0;
     return text.replace(MASK, () => first ?? '');
   };
-  const result = replaceSecretParts(name, value, original, 'request');
+  const result = replaceSecretParts(name, value, original, reading);
   return isAmbiguous ? undefined : result;
 }

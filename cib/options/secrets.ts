@@ -126,10 +126,10 @@ function unnamedParts(name: string, value: string): SecretPart[] {
 }
 
 /**
- * Where secrets are looked for. Every replica of the CIB must find the same ones in a `request`, so a further kind
- * there needs a new protocol version.
+ * Where secrets are looked for. Every replica of the CIB must find the same ones in a value, so a further kind needs a
+ * new protocol version. Those of protocol 5 find only the `named` ones.
  */
-export type Reading = 'value' | 'message' | 'request';
+export type Reading = 'value' | 'message' | 'named';
 
 /** The secrets in a URL, connection string, option list or command line, in order. */
 export function secretParts(name: string, value: string, reading: Reading = 'value'): SecretPart[] {
@@ -149,7 +149,7 @@ export function secretParts(name: string, value: string, reading: Reading = 'val
     ),
     ...(SNMP_PARAMETER.test(name) ? labelledParts(value, SNMP_OPTION, () => true) : []),
     ...credentials,
-    ...(reading === 'request' ? [] : unnamedParts(name, value)),
+    ...(reading === 'named' ? [] : unnamedParts(name, value)),
   ];
   const parts: SecretPart[] = [];
   for (const part of found.sort((a, b) => a.start - b.start)) {

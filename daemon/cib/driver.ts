@@ -157,7 +157,7 @@ export class Driver {
 
   /** Changes are ordered across the cluster. Queries are answered locally. */
   submit(client: number, id: number, request: Request): void {
-    const job: Job = { client, id, request, now: this.host.now() };
+    const job: Job = { client, id, request, now: this.host.now(), masksLess: this.ordering.masksLess };
     const { operation } = request;
     const change =
       operation === 'confirm' && this.core.trial && changeBeforeConfirmation(job, this.document, this.ordering);

@@ -20,6 +20,8 @@ export interface Job {
   readonly isTakeover?: boolean;
   /** The request carries an operator's acceptance of this partition, with this time. Clients cannot set this. */
   readonly accepts?: number;
+  /** See `masksLess` of the ordering. For a change, its sender decides. */
+  readonly masksLess?: boolean;
 }
 
 /** The client id of changes that no local client waits for. */
@@ -139,6 +141,8 @@ export interface Ordering {
   readonly acceptedAt: number | undefined;
   /** Every member raises `admin_epoch` with the first change after an acceptance. */
   readonly defersAcceptance: boolean;
+  /** A member runs 0.9.0, and would store the mask of a webhook or of `-pPASSWORD`. */
+  readonly masksLess: boolean;
   /** A second has passed. */
   tick(): void;
   /** This daemon is about to stop. It resolves within a few ticks, when the peers no longer need it. */

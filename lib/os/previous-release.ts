@@ -28,3 +28,6 @@ export const KNOWS_ACCEPTANCES = 'usedAcceptance';
 
 /** Below this protocol version, no change raises `admin_epoch` for an acceptance, and no stop hands custody over. */
 export const CUSTODY_PROTOCOL = 6;
+
+/** Below this protocol version, a CIB manager knows no password in the path of a webhook, or after `-p`. */
+export const MASKS_PROTOCOL = 6;
