@@ -49,6 +49,8 @@ export interface Expectation extends Change, Required {
   readonly scope: ReadonlySet<string>;
   /** Those whose history it erases, or that it has probed by managing them again. */
   readonly probed: ReadonlySet<string>;
+  /** The latter. Their probes show what has happened while they were unmanaged. */
+  readonly reprobed: ReadonlySet<string>;
   /** Those that had an action due before the change. */
   readonly busy: ReadonlySet<string>;
   /** The monitors of busy resources that had failed, and that the change does not affect; by `operationOf`. */
@@ -104,10 +106,8 @@ export async function expectationOf(
     ({ resource, interval }) => interval > 0 && busy.has(resource) && !changed.has(resource),
   );
   const failing = new Set(relapses.map(operationOf));
-  const probed = new Set([
-    ...(edits?.erased?.map(({ resource }) => withoutInstance(resource)) ?? []),
-    ...(change ? pendingActions(after).filter(isReprobe).map(subjectOf) : []),
-  ]);
+  const reprobed = new Set(pendingActions(after).filter(isReprobe).map(subjectOf));
+  const probed = new Set([...(edits?.erased?.map(({ resource }) => withoutInstance(resource)) ?? []), ...reprobed]);
   const formerIds = new Map(edits?.renames?.map(([from, to]) => [to, from]));
   const rebalanced = rebalancedStarts(before, after);
   const scope = new Set([
@@ -127,6 +127,7 @@ export async function expectationOf(
     goals,
     joining,
     probed,
+    reprobed,
     epoch,
     scope,
     busy,

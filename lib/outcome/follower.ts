@@ -198,7 +198,9 @@ export class Follower {
       .filter(({ managed, activeNodes }) => !managed && activeNodes.length === 0)
       .flatMap(({ xml: { id = '' } }) => (copiesOf(cluster, { id }).some(({ managed }) => managed) ? id : []));
     const suspects = hasFailed ? [] : [...earlierFailures.map(({ resource }) => resource), ...resumed];
-    const probes = log.results.filter(({ resource }) => expected.probed.has(resource));
+    const probes = log.results.filter(
+      (each) => expected.probed.has(each.resource) && (each.found || expected.reprobed.has(each.resource)),
+    );
     const stillDown = unmet(cluster, suspects.map(toRun)).outages;
     return {
       ...this.summary(verdict),

@@ -83,6 +83,9 @@ const hasForeignAction = ({ scope }: Expectation, cluster: Cluster): boolean =>
     .filter(isLasting)
     .some(({ task, resource = '' }) => (task === 'probe' || task === 'notify') && !scope.has(resource));
 
+const isFinding = ({ reprobed }: Expectation, { action, resource }: OperationRecord): boolean =>
+  action === 'probe' && reprobed.has(resource);
+
 /**
  * A change is responsible for its scope. If nothing else can have caused an action, it is responsible for that too,
  * because agents can set attributes that no plan foresees.
@@ -90,7 +93,8 @@ const hasForeignAction = ({ scope }: Expectation, cluster: Cluster): boolean =>
 export function attribute(expected: Expectation, results: readonly OperationRecord[], cluster: Cluster): Attribution {
   const { before, impact, scope, busy, worked } = expected;
   const disturbances = disturbancesOf(expected, cluster);
-  const failed = results.filter((each) => each.failed && !each.isMasked);
+  // What a reprobe finds counts only if the resource stays down.
+  const failed = results.filter((each) => each.failed && !each.isMasked && !isFinding(expected, each));
   const isEarlier = (result: OperationRecord): boolean => isSpontaneous(expected, result);
   const isDisturbed = impact !== undefined && (disturbances.length > 0 || hasForeignAction(expected, cluster));
   const isOnlyCause = !failed.some(isEarlier) && busy.size === 0 && !isDisturbed;
@@ -190,7 +194,9 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
   return {
     ...attribution,
     failures: [...counted],
-    unrelated: results.filter((each) => each.failed && !each.isMasked && !counted.has(each)),
+    unrelated: results.filter(
+      (each) => each.failed && !each.isMasked && !counted.has(each) && !isFinding(expected, each),
+    ),
     outages,
     waiting,
     awaitsAgent: Boolean(impact?.effects.length) && dependsOnAgents(cluster, unstarted),

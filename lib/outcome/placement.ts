@@ -72,7 +72,8 @@ export const relocations = (before: Cluster, now: Cluster, isCompared: (name: st
 
 /** A line for each probe that contradicts the earlier state. A failed instance had no known state. */
 export function foundByProbes(before: Cluster, results: readonly OperationRecord[]): string[] {
-  return results.flatMap(({ resource, historyId, node, found }) => {
+  return results.flatMap(({ resource, historyId, node, found, action, failed, isMasked, result }) => {
+    if (action === 'probe' && failed && !isMasked) return `${historyId} was found failed on ${node}: ${result}`;
     const instances = instancesNamed(before, resource).filter(({ id, unique }) => !unique || id === historyId);
     const known = instances.flatMap(instancesWithin).find(({ place }) => place.name === node);
     const recorded = known ? (known.isPromoted ? 'promoted' : 'running') : 'stopped';

@@ -1,8 +1,20 @@
 /** A service is stopped by hand in maintenance mode, and then refreshed or managed again. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import t from 'tap';
 import { startLab } from '../../../harness/lab-shell.js';
 
-const { sh } = await startLab(t, 1);
+const { directory, sh } = await startLab(t, 1);
+
+/** Its state file has the monitor's exit status. */
+const FRAIL = `#!/bin/sh
+case $1 in
+  meta-data) echo '<resource-agent name="Frail"><version>1.0</version><parameters/><actions/></resource-agent>';;
+  start) echo 0 >${directory}/frail;;
+  stop) rm -f ${directory}/frail;;
+  monitor) exit "$(cat ${directory}/frail || echo 7)";;
+esac
+`;
 
 const service = (id: string): string =>
   `crm configure primitive ${id} ocf:pacemaker:Dummy params state=$T/${id} op monitor interval=10s`;
@@ -43,6 +55,18 @@ t.test('so it does if a dependant must restart for that', async (t) => {
   t.equal(status, 0, output);
   t.match(output, /db was found stopped on node1/);
   t.notMatch(output, /FAILED|cib undo|did not foresee/);
+});
+
+t.test('a service that has failed meanwhile is recovered, which is no failure of the change', async (t) => {
+  writeFileSync(join(directory, 'Frail'), FRAIL, { mode: 0o755 });
+  const setUp = `mkdir $OCF_ROOT/resource.d/own; cp $T/Frail $OCF_ROOT/resource.d/own
+    crm -w configure primitive frail ocf:own:Frail; crm -w maintenance on`;
+  t.match(await sh(setUp), { status: 0 });
+  const { status, output } = await sh('echo 1 >$T/frail; crm --follow maintenance off');
+  t.equal(status, 0, output);
+  t.match(output, /frail was found failed on node1/);
+  t.notMatch(output, /cib undo|did not foresee/);
+  t.match(await sh('crm -w resource cleanup frail; grep 0 $T/frail'), { status: 0 });
 });
 
 t.test('a refresh fails if the cluster then stops a managed dependant', async (t) => {
