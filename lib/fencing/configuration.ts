@@ -1,4 +1,4 @@
-import { targetByBan } from '../../cib/cluster/fence-targets.js';
+import { distinct, fenceSiteOf, targetByBan } from '../../cib/cluster/fence-targets.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { groupOf, isClone, isPrimitive, printableId } from '../../cib/cluster/model/relations.js';
@@ -84,7 +84,8 @@ export function readConfiguration(whole: Element, { node, now, watchdogSeconds }
       ...(hasLocalWatchdog ? [self] : []),
     ],
     levels: levelsIn(cib),
-    nodes: cluster.nodes.map(({ name }) => name),
+    // The part lacks the connections of remote nodes.
+    nodes: distinct([...cluster.nodes.map(({ name }) => name), ...fenceSiteOf(whole).nodes]),
     watchdog: seconds === undefined ? undefined : { timeout: 1000 * seconds, nodes },
     race: raceSettings(cluster),
     banned: targetsByBan(cib),

@@ -15,7 +15,12 @@ const FOR_ALL = '<fencing-level id="l" target-pattern=".*" index="1" devices="ip
 const FOR_RACK = '<fencing-level id="l" target-attribute="rack" target-value="2" index="1" devices="ipmilan"/>';
 const bmc = (parameters = {}): Setup => ({ devices: { ipmilan: parameters } });
 
-/** The targets among n2 and n3 that n1 can fence. */
+/** A remote node has no entry under `nodes` until it gets an attribute. */
+const REMOTE = '<primitive id="r1" class="ocf" provider="pacemaker" type="remote"/>';
+const FOR_REMOTES = '<fencing-level id="l" target-pattern="^r" index="1" devices="ipmilan"/>';
+const candidatesOf = ({ resources }: Setup): string[] => ['n2', 'n3', ...(resources === REMOTE ? ['r1'] : [])];
+
+/** The candidates that n1 can fence. */
 const CASES: Readonly<Record<string, readonly [Setup, string]>> = {
   'a BMC alone': [bmc(), ''],
   'without a host check': [bmc({ pcmk_host_check: 'none' }), ''],
@@ -51,6 +56,10 @@ const CASES: Readonly<Record<string, readonly [Setup, string]>> = {
     '',
   ],
   "a plug that is a node's name": [{ devices: { pdu: { plug: 'n2' } } }, 'n2'],
+  "a plug that is a remote node's name": [{ devices: { pdu: { plug: 'r1' } }, resources: REMOTE }, 'r1'],
+  'a list of a node and a remote node': [{ ...bmc({ pcmk_host_list: 'n2 r1' }), resources: REMOTE }, ''],
+  "a list with a remote node's other name": [{ ...bmc({ pcmk_host_list: 'r1 r1.lan' }), resources: REMOTE }, 'r1'],
+  'a level for a pattern of one remote node': [{ ...bmc(), topology: FOR_REMOTES, resources: REMOTE }, 'r1'],
 };
 
 async function targetsOf(setup: Setup, addressed = 'fence_ipmilan'): Promise<string> {
@@ -59,7 +68,7 @@ async function targetsOf(setup: Setup, addressed = 'fence_ipmilan'): Promise<str
   fencers.describe = async (agent) => ({ ...TRAITS, isAddressed: agent === addressed });
   await fencers.start(1);
   fencers.configure(setup);
-  for (const target of ['n2', 'n3'])
+  for (const target of candidatesOf(setup))
     void (fencers.ask({ kind: 'devices', target }) as Promise<string[]>).then(
       (ids) => ids.length && found.push(target),
     );
@@ -72,7 +81,8 @@ for (const [name, [setup, targets]] of Object.entries(CASES))
     t.equal(await targetsOf(setup), targets, 'the fencer');
     const configuration = readConfiguration(parseXml(cibOf(setup)), { node: 'n1', now: 0, watchdogSeconds: 5 });
     const protection = { fencers: new Map([['n1', configuration]]), rehearsals: new Map(), sbd: new Map() };
-    t.equal(['n2', 'n3'].filter((node) => fencingPlan(protection, node).effective).join(' '), targets, 'health');
+    const planned = candidatesOf(setup).filter((node) => fencingPlan(protection, node).effective);
+    t.equal(planned.join(' '), targets, 'health');
     t.equal(unpack(parseXml(cibOf(setup)), { now: 0, safeguards: true }).haveFencing, targets !== '', 'the scheduler');
   });
 
