@@ -2,30 +2,39 @@
 import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import { Element } from '../../cib/xml/element.js';
+import type { Lease } from '../../lib/store/leases.js';
 import { hasProvisionalChange, usedAcceptanceOf } from '../../lib/store/lineage.js';
 import type { LiveDocument } from './document.js';
+import { whyNotConfirmed, whyNotThis } from './lease-steps.js';
 import { type Job, NO_CLIENT, type Ordering } from './ordering.js';
 
 const NO_QUORUM = 'This partition has no quorum, so it cannot give up the changes of the other nodes';
 
 /** @returns the job to order in place of the operator's request */
 export function acceptingJob(job: Job, document: LiveDocument, ordering: Ordering): Job | CibError {
-  const { origin } = job.request;
+  const { origin, options } = job.request;
   const { lineage } = document.rank;
   const jobOf = (request: Request): Job => ({ ...job, request: { ...request, origin } });
   const isNeeded = ordering.hasObjection || (ordering.defersAcceptance && ordering.replicas?.absent.length !== 0);
   if (!isNeeded) return jobOf({ operation: 'noop' });
   if (!ordering.hasQuorum) return new CibError('no_quorum', NO_QUORUM);
   const accepts = Math.max(job.now, usedAcceptanceOf(lineage).time + 1, (ordering.acceptedAt ?? 0) + 1);
-  if (ordering.defersAcceptance)
-    return { ...jobOf({ operation: hasProvisionalChange(lineage) ? 'bump' : 'noop' }), accepts };
+  // `unblock` asks to keep no provisional change, but an edit of the file was made for this start.
+  const isUsed = hasProvisionalChange(lineage) && (lineage.isEdited || !options?.acceptsProvisional);
+  if (ordering.defersAcceptance) return { ...jobOf({ operation: isUsed ? 'bump' : 'noop' }), accepts };
   const input = new Element('cib', { admin_epoch: String(document.version.adminEpoch + 1) });
   return { ...jobOf({ operation: 'modify', input }), accepts };
 }
 
 /** A confirmation leaves the configuration alone, so this change precedes it and uses the acceptance. */
-export function changeBeforeConfirmation(job: Job, { rank }: LiveDocument, ordering: Ordering): Job | undefined {
+export function changeBeforeConfirmation(
+  job: Job,
+  trial: Lease,
+  { rank }: LiveDocument,
+  ordering: Ordering,
+): Job | undefined {
   const { origin, options } = job.request;
+  if (whyNotThis(trial, job.request) ?? whyNotConfirmed(trial, job.request)) return undefined;
   const isUnused = (ordering.acceptedAt ?? 0) > usedAcceptanceOf(rank.lineage).time;
   if (!isUnused || options?.acceptsProvisional || options?.dryRun) return undefined;
   return { client: NO_CLIENT, id: 0, now: job.now, request: { operation: 'bump', origin } };

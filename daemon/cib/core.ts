@@ -236,7 +236,7 @@ export class Core {
     if (change?.configuration || change?.changesTickets) this.lastHeld = this.appended;
     if (change?.configuration) this.noteConfigured(entry, effects);
     const contest = this.contestFor({ job, result });
-    // Under an acceptance, no user's change is at risk that a write without effect could repeat.
+    // Under an acceptance, nothing would end the wait of a write without effect.
     const isAtRisk = contest?.hasChanges && (change !== undefined || acceptedAt === undefined);
     if (job.client !== NO_CLIENT) {
       if (result.kind === 'error') fail(job, result.error, effects);

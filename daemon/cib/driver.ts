@@ -159,8 +159,9 @@ export class Driver {
   submit(client: number, id: number, request: Request): void {
     const job: Job = { client, id, request, now: this.host.now(), masksLess: this.ordering.masksLess };
     const { operation } = request;
+    const { trial } = this.core;
     const change =
-      operation === 'confirm' && this.core.trial && changeBeforeConfirmation(job, this.document, this.ordering);
+      operation === 'confirm' && trial && changeBeforeConfirmation(job, trial, this.document, this.ordering);
     if (change) this.ordering.submit(change);
     const refusal = this.core.whyNoLease(job);
     if (refusal) this.refuse(job, refusal);

@@ -16,6 +16,7 @@ import {
 import { ROLLBACK } from '../../lib/store/pending-confirmation.js';
 import type { RequestEntry } from './ordering.js';
 import type { Provenance } from './replication/message.js';
+import { ROLLBACK_PROGRAM } from './settings.js';
 
 export interface Rank {
   readonly configurationTerm: number;
@@ -35,7 +36,8 @@ interface Step {
 
 /** Whether the cluster itself makes the request, and no user or agent. */
 export const isAutomatic = ({ origin }: Request): boolean =>
-  origin !== undefined && (origin.client === ROLLBACK || origin.client.startsWith('pacemaker-'));
+  origin !== undefined &&
+  ([ROLLBACK, ROLLBACK_PROGRAM].includes(origin.client) || origin.client.startsWith('pacemaker-'));
 
 /** Whether a change of the configuration by this request is the first after an acceptance. */
 export const usesAcceptance = ({ lineage }: Rank, { acceptedAt = 0, job }: RequestEntry): boolean =>

@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../clients/cib/client.js';
-import { overruleAbsent } from '../clients/cib/forced.js';
+import { overruleAbsent, urgent } from '../clients/cib/forced.js';
 
 interface ToolResult {
   readonly status: number;
@@ -52,7 +52,8 @@ export async function unblockQuorum(unblocking: Unblocking): Promise<void> {
 async function overruleWithQuorum(client: CibClient, note: Unblocking['note']): Promise<void> {
   for (let waited = 0; waited < QUORUM_TIMEOUT_MS; waited += RETRY_MS) {
     try {
-      return await overruleAbsent(client);
+      // Provisional changes from before the outage must not displace the absent nodes' acknowledged ones.
+      return await overruleAbsent(urgent(client));
     } catch (error) {
       if (!(error instanceof CibError) || error.code !== 'no_quorum') throw error;
     }

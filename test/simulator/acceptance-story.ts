@@ -9,6 +9,7 @@ import { Minorities, setting } from './custody-story.js';
 import { Random } from './random.js';
 
 export const ACCEPT: Request = { operation: 'bump', options: { overrulesAbsent: true } };
+export const UNBLOCK: Request = { ...ACCEPT, options: { overrulesAbsent: true, acceptsProvisional: true } };
 
 const SETTLE_MS = 3000;
 /** Outlasts the wait for a fencing. */
@@ -99,21 +100,26 @@ export class AcceptanceStory extends Minorities {
     this.tell(`${isUnblock ? 'unblock' : 'accept'} on ${this.members}`);
     // `unblock` first confirms that the absent nodes are fenced.
     if (isUnblock) for (const id of absent) this.record(this.senior, id, 'down');
-    const answer = await this.answer(this.random.pick([...this.running.keys()]), ACCEPT, ANSWER_MS);
+    const answer = await this.answer(
+      this.random.pick([...this.running.keys()]),
+      isUnblock ? UNBLOCK : ACCEPT,
+      ANSWER_MS,
+    );
     assert.ok(answer && !(answer instanceof Error), 'a partition with quorum can be accepted');
     await this.timeline.play(SETTLE_MS);
     if (absent.length === 0) return;
     const acceptance = { serial: ++this.serial, members: this.members };
     for (const id of this.running.keys()) this.acceptances.set(id, acceptance);
-    // A change that was never acknowledged uses the acceptance if it is still provisional, which no client can tell.
+    if (isUnblock) return;
+    // A change that was never acknowledged uses that of `accept` if it is still provisional, which no client can tell.
     const present = await this.objects();
     const final = this.acknowledged.filter(({ name }) => present.includes(name)).flatMap(({ objects }) => objects);
     if (!present.every((name) => final.includes(name))) await this.change();
   }
 
-  /** What a DC writes after its election, and the rollback of a trial. */
+  /** What a DC writes after its election, the rollback of a trial, and the revert of another lease. */
   private async writeAsDaemon(): Promise<void> {
-    const origin = { user: 'root', client: this.random.pick(['pacemaker-controld', 'rollback']) };
+    const origin = { user: 'root', client: this.random.pick(['pacemaker-controld', 'rollback', 'metronome-rollback']) };
     this.tell(`${origin.client} writes on ${this.members}`);
     await this.answer(this.senior, { ...setting(`daemon-${++this.serial}`), origin }, ANSWER_MS);
   }

@@ -2,7 +2,8 @@
 import t from 'tap';
 import type { Request } from '../../cib/operations/request.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import { ACCEPT } from './acceptance-story.js';
+import { ROLLBACK_PROGRAM } from '../../daemon/cib/settings.js';
+import { ACCEPT, UNBLOCK } from './acceptance-story.js';
 import { Minorities, type Quorum, setting } from './custody-story.js';
 import { Random } from './random.js';
 
@@ -66,6 +67,10 @@ t.test('what uses an acceptance', async (t) => {
       { ...setting('own'), origin: { user: 'root', client: 'pacemaker-controld' } },
       ['first', 'absent'],
     ],
+    "the cluster's revert of a lease": [
+      { ...setting('own'), origin: { user: 'hacluster', client: ROLLBACK_PROGRAM } },
+      ['first', 'absent'],
+    ],
     'a write without effect': [{ ...setting('first'), operation: 'modify' }, ['first', 'absent']],
     'a dry run': [{ ...setting('own'), options: { dryRun: true } }, ['first', 'absent']],
     'a ticket': [{ operation: 'modify', section: 'status', input: ticket }, ['first', 'absent']],
@@ -88,11 +93,32 @@ t.test('a confirmation uses it', async (t) => {
   t.same(await nodes.outcome(), ['first', 'trial']);
 });
 
+t.test('a refused confirmation does not', async (t) => {
+  const nodes = await stale({ ...setting('trial'), confirmWithin: 3_600_000 });
+  await nodes.answer(2, ACCEPT);
+  t.match(await nodes.answer(2, { operation: 'confirm', lease: { revision: '0.99.0' } }), { code: 'ENXIO' });
+  await nodes.answer(2, { operation: 'rollback', lease: { step: 'claim', owner: 'a client' } });
+  t.match(await nodes.answer(2, { operation: 'confirm' }), { code: 'ETIME' });
+  t.same(await nodes.outcome(), ['first', 'trial', 'absent']);
+});
+
 t.test('it keeps the provisional changes that precede it', async (t) => {
   const nodes = await stale();
   t.match(await nodes.change(2, setting('own')), PROVISIONAL);
   t.match(await nodes.answer(2, ACCEPT), SUCCESS);
   t.same(await nodes.outcome(), ['first', 'own']);
+});
+
+t.test('`unblock` gives nothing up for a provisional change of the split that this node has lost', async (t) => {
+  const nodes = await Nodes.of(2);
+  nodes.membership.partition([1], [2]);
+  await nodes.timeline.play(2000);
+  t.match(await nodes.answer(2, { ...setting('agent'), options: { acceptsProvisional: true } }), SUCCESS);
+  nodes.fence(1, 2);
+  t.match(await nodes.change(1, setting('survivor')), SUCCESS);
+  await nodes.only(2);
+  t.match(await nodes.answer(2, UNBLOCK), SUCCESS);
+  t.same(await nodes.outcome(), ['first', 'survivor']);
 });
 
 t.test('it outlasts a restart, but no change of the members', async (t) => {
