@@ -7,6 +7,7 @@ import { hasProvisionalChange, usedAcceptanceOf } from '../../lib/store/lineage.
 import type { LiveDocument } from './document.js';
 import { whyNotConfirmed, whyNotThis } from './lease-steps.js';
 import { type Job, NO_CLIENT, type Ordering } from './ordering.js';
+import { NAME } from './settings.js';
 
 const NO_QUORUM = 'This partition has no quorum, so it cannot give up the changes of the other nodes';
 
@@ -26,7 +27,10 @@ export function acceptingJob(job: Job, document: LiveDocument, ordering: Orderin
   return { ...jobOf({ operation: 'modify', input }), accepts };
 }
 
-/** A confirmation leaves the configuration alone, so this change precedes it and uses the acceptance. */
+/**
+ * A confirmation leaves the configuration alone, so this change precedes it. It uses the acceptance, or outranks the
+ * provisional rollback of an absent node.
+ */
 export function changeBeforeConfirmation(
   job: Job,
   trial: Lease,
@@ -34,8 +38,10 @@ export function changeBeforeConfirmation(
   ordering: Ordering,
 ): Job | undefined {
   const { origin, options } = job.request;
-  if (whyNotThis(trial, job.request) ?? whyNotConfirmed(trial, job.request)) return undefined;
+  if (options?.dryRun || whyNotThis(trial, job.request) || whyNotConfirmed(trial, job.request)) return undefined;
   const isUnused = (ordering.acceptedAt ?? 0) > usedAcceptanceOf(rank.lineage).time;
-  if (!isUnused || options?.acceptsProvisional || options?.dryRun) return undefined;
-  return { client: NO_CLIENT, id: 0, now: job.now, request: { operation: 'bump', origin } };
+  const usesAcceptance = isUnused && !options?.acceptsProvisional;
+  if (!usesAcceptance && !ordering.replicas?.absent.length) return undefined;
+  const request: Request = { operation: 'bump', origin: usesAcceptance ? origin : { user: 'root', client: NAME } };
+  return { client: NO_CLIENT, id: 0, now: job.now, request };
 }

@@ -37,7 +37,7 @@ interface Step {
 /** Whether the cluster itself makes the request, and no user or agent. */
 export const isAutomatic = ({ origin }: Request): boolean =>
   origin !== undefined &&
-  ([ROLLBACK, ROLLBACK_PROGRAM].includes(origin.client) || origin.client.startsWith('pacemaker-'));
+  (origin.client === ROLLBACK || origin.client === ROLLBACK_PROGRAM || origin.client.startsWith('pacemaker-'));
 
 /** Whether a change of the configuration by this request is the first after an acceptance. */
 export const usesAcceptance = ({ lineage }: Rank, { acceptedAt = 0, job }: RequestEntry): boolean =>

@@ -93,7 +93,21 @@ t.test('a confirmation uses it', async (t) => {
   t.same(await nodes.outcome(), ['first', 'trial']);
 });
 
-t.test('a refused confirmation does not', async (t) => {
+t.test("the absent node's confirmation wins against the rollback of the trial", async (t) => {
+  const nodes = await Nodes.of(2);
+  const origin = { user: 'hacluster', client: ROLLBACK_PROGRAM };
+  await nodes.answer(1, { ...setting('trial'), confirmWithin: 3_600_000 });
+  await nodes.shutDown(2);
+  t.match(await nodes.change(1, { operation: 'confirm' }), SUCCESS);
+  await nodes.timeline.play(1000);
+  await nodes.only(2);
+  await nodes.answer(2, UNBLOCK);
+  await nodes.answer(2, { operation: 'rollback', lease: { step: 'claim', owner: 'the child' }, origin });
+  t.match(await nodes.answer(2, { ...setting('trial'), operation: 'delete', lease: { step: 'end' }, origin }), SUCCESS);
+  t.same(await nodes.outcome(), ['first', 'trial']);
+});
+
+t.test('a refused confirmation does not use it', async (t) => {
   const nodes = await stale({ ...setting('trial'), confirmWithin: 3_600_000 });
   await nodes.answer(2, ACCEPT);
   t.match(await nodes.answer(2, { operation: 'confirm', lease: { revision: '0.99.0' } }), { code: 'ENXIO' });
