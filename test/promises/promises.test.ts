@@ -11,7 +11,6 @@ import { DIFFERENCES } from './known/differences.js';
 import { earlier, witness } from './known/entry.js';
 import { explanationOf } from './known/explanation.js';
 import { FIXED } from './known/fixed.js';
-import { OPEN_FAULTS } from './known/open-faults.js';
 import { judge } from './law.js';
 import { reportOf } from './report.js';
 import { caseOf, STACK_STRIDE, shrunk } from './search.js';
@@ -60,8 +59,8 @@ t.test('every change keeps the five promises', { timeout: 0 }, async (t) => {
 });
 
 if (!IS_QUICK)
-  t.test('each known violation still occurs', { timeout: 0 }, async (t) => {
-    for (const { name, witness: given } of [...DIFFERENCES, ...OPEN_FAULTS]) {
+  t.test('each deliberate difference still occurs', { timeout: 0 }, async (t) => {
+    for (const { name, witness: given } of DIFFERENCES) {
       const explanations = (await judge(given)).violations.map(explanationOf);
       t.ok(explanations.includes(name) && !explanations.includes(undefined), name, { explanations });
     }

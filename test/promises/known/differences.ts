@@ -81,6 +81,7 @@ export const DIFFERENCES: readonly Entry[] = [
     covers: inEither(
       (run) =>
         isRefused(run) &&
+        !goesBy(run, 'saved file', 'pushed file') &&
         failsWith(run, /has edits, but would also revert recent changes/) &&
         (finds(run, 'earlier', 'stopped node', 'by hand') ||
           run.happened.some(({ value }) => value.kind === 'colleague writes')),

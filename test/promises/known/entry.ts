@@ -1,4 +1,4 @@
-/** What the two tables of known violations share. */
+/** The parts of the deliberate differences, and of the cases of fixed faults. */
 import type { Case, Circumstance, Follow, Intent, Interference } from '../cases/case.js';
 import type { Kind, Violation } from '../oracles/violation.js';
 import type { Run } from '../play/play.js';

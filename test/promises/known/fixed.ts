@@ -2,6 +2,8 @@
 import { type Case, REMOTE_NODE } from '../cases/case.js';
 import { EDIT_DB, FAILED_START, witness } from './entry.js';
 
+const STOP_APP = { kind: 'stop', target: 'app' } as const;
+
 export const FIXED: Readonly<Record<string, Case>> = {
   "the host of a remote node's connection is lost during its restart": witness(
     { kind: 'restart', target: REMOTE_NODE },
@@ -20,6 +22,9 @@ export const FIXED: Readonly<Record<string, Case>> = {
   }),
   'a copy during a deletion by a tool': witness({ kind: 'delete', target: 'fs' }, 'cibadmin', {
     interferences: [{ kind: 'colleague saves', at: { step: 'sleep', nth: 0 } }],
+  }),
+  "`cib-push` beside a colleague's stop": witness(EDIT_DB, 'pushed file', {
+    interferences: [{ kind: 'colleague writes', at: { step: 'read', nth: 3 }, intent: STOP_APP }],
   }),
   '`pcs --wait` after a failed start': witness(EDIT_DB, 'pcs', { follow: 'wait', ...FAILED_START }),
   '`cib-push --wait` that stops everything': witness(

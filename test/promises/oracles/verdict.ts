@@ -17,9 +17,10 @@ const LATENCY_MS = 1100;
 export const hasHappened = ({ happened }: Run, ...kinds: string[]): boolean =>
   happened.some(({ value }) => kinds.includes(value.kind));
 
-/** A trial is judged before its confirmation. */
-const judgedAt = ({ writes, atExit }: Run): number =>
-  writes.find(({ value }) => value.operation === 'confirm')?.time ?? atExit.time;
+/** A trial is judged before its confirmation. The same request ends any other lease. */
+const judgedAt = ({ writes, trials, atExit }: Run): number =>
+  writes.find(({ value }) => value.operation === 'confirm' && trials.includes(value.lease?.revision ?? ''))?.time ??
+  atExit.time;
 
 const isKnown = (run: Run, { time }: { time: number }): boolean => time < judgedAt(run) - LATENCY_MS;
 
