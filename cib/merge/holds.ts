@@ -2,7 +2,7 @@
  * A hold is the temporary stop of a resource during a restart or removal. It is stored in the resource's own
  * `target-role` nvpair, so that every tool can start the resource again. See docs/design/holds.md.
  */
-import { isBan } from '../references/relocation.js';
+import { isBan, isRelocation, RELOCATE_PREFIX } from '../references/relocation.js';
 import type { Element } from '../xml/element.js';
 
 export const TARGET_ROLE = 'target-role';
@@ -21,6 +21,35 @@ export const HELD_SCORE = '-1000000';
 
 export const isHoldingBan = (constraint: Element | undefined): boolean =>
   constraint !== undefined && isBan(constraint) && constraint.some((part) => part.get('score') === HELD_SCORE);
+
+/** The scores of a move that leaves no constraint. No other command writes these spellings either. */
+export const TEMPORARY_PIN_SCORE = '+INFINITY';
+export const TEMPORARY_BAN_SCORE = '-1000001';
+
+/** Whether an element is a constraint that its command will remove again. */
+export const isTemporaryConstraint = (element: Element): boolean =>
+  element.name === 'rsc_location' &&
+  (isRelocation(element) || element.id?.startsWith(RELOCATE_PREFIX) === true) &&
+  ([TEMPORARY_PIN_SCORE, TEMPORARY_BAN_SCORE].includes(element.get('score') ?? '') || isHoldingBan(element));
+
+/** Those of a CIB, its configuration or its constraints. */
+export function temporaryConstraintsIn(root: Element): Element[] {
+  const configuration = root.child('configuration') ?? root;
+  return (configuration.child('constraints') ?? configuration).elements().filter(isTemporaryConstraint);
+}
+
+/** Selects a copy's temporary constraints that their commands have removed since. */
+export function removedIn(current: Element): (element: Element) => boolean {
+  const standing = new Set(temporaryConstraintsIn(current).map(({ id }) => id));
+  return (element) => isTemporaryConstraint(element) && !standing.has(element.id);
+}
+
+function withoutConstraints(cib: Element, isChosen: (constraint: Element) => boolean): Element {
+  if (!temporaryConstraintsIn(cib).some(isChosen)) return cib;
+  const copy = cib.clone();
+  for (const each of temporaryConstraintsIn(copy).filter(isChosen)) each.remove();
+  return copy;
+}
 
 /** The previous value has to fit into an id. */
 export const canBeHeld = (pair: Element): boolean => /^[A-Za-z]+$/.test(pair.get('value') ?? '');
@@ -148,4 +177,10 @@ export function endedIn(current: Element): (pair: Element) => boolean {
   return (pair) => isTemporary(pair) && !activeTokens.has(tokenOf(pair));
 }
 
-export const withoutStaleHolds = (copy: Element, current: Element): Element => withoutHolds(copy, endedIn(current));
+/** A copy without the holds and temporary constraints that have ended since it was made. */
+export const withoutStaleHolds = (copy: Element, current: Element): Element =>
+  withoutConstraints(withoutHolds(copy, endedIn(current)), removedIn(current));
+
+/** A CIB without all holds and temporary constraints. */
+export const withoutTemporaries = (cib: Element): Element =>
+  withoutConstraints(withoutHolds(cib, isTemporary), () => true);

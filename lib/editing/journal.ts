@@ -4,8 +4,9 @@ export { type Authorship, authorshipIn, NO_AUTHORSHIP } from './files/authorship
 export { baseOfFile, type FileBase, historyFor, isOutdatedMark } from './files/base.js';
 export { type Mark, markFor, markIn, withMark, withoutMark } from './files/mark.js';
 export { type Push, type PushedFile, pushOf } from './files/push.js';
-export { outdatedFile, type Reverts, revertsOf, revertWarnings } from './files/reverts.js';
+export { outdatedFile, type Reverts, revertsOf, revertsOfCopies, revertWarnings } from './files/reverts.js';
 export { releaseShownHolds } from './files/shown-holds.js';
+export { unlessChanged } from './files/unchanged.js';
 export { APPLY_TAG, fileNote, KEEPING_APPLY_TAG, placeIn, placeOfFile } from './files/writers.js';
 export { type Blamed, blame } from './journal/blame.js';
 export { changedIds } from './journal/changed-ids.js';

@@ -222,3 +222,19 @@ t.test('a slow command keeps its lease, and the revert restores what the move re
   await stage.pass(10_000);
   t.equal(await stage.text(), before);
 });
+
+t.test('a constraint that stays on purpose gets a plain score, which a backup keeps', async (t) => {
+  const stage = await Stage.start(t);
+  await stage.reset();
+  const input = parseXml('<rsc_location id="back" rsc="data" node="node1" score="5000"/>');
+  const program = stage.begin('pcs resource move data node3');
+  program.onReply = (request) => {
+    if (!isWrite(request)) return;
+    program.onReply = () => {};
+    void stage.site.change(stage.site.dc, { operation: 'create', section: 'constraints', input });
+  };
+  await stage.pass(60_000);
+  program.process.crash();
+  await stage.pass(10_000);
+  t.match(await stage.text(), /id="cli-prefer-data"[^>]* score="INFINITY"/);
+});

@@ -6,7 +6,7 @@ import type { CibClient } from '../../lib/clients/cib/client.js';
 import { findElements } from '../../lib/clients/cib/find.js';
 import { noting } from '../../lib/clients/cib/forced.js';
 import type { Context } from '../../lib/command/context.js';
-import { markIn, outdatedFile, placeOfFile, pushOf, revertWarnings } from '../../lib/editing/journal.js';
+import { markIn, outdatedFile, placeOfFile, pushOf, revertWarnings, unlessChanged } from '../../lib/editing/journal.js';
 import { commitThroughGate } from '../../lib/editing/transaction.js';
 import { Conflicting } from '../../lib/editing/workspace.js';
 import type { Args } from '../../lib/os/arguments/parse.js';
@@ -39,10 +39,10 @@ export async function replaceByFile(
   const pushed = { request, mark, place: placeOfFile(context.env, file), overwrites: args.has('force') };
   const push = isCommand ? undefined : await pushOf(client, pushed, now);
   if (!push) return void (await gated(client).call(request));
-  const { edits, later, note, reverts } = push;
+  const { edits, later, note, reverts, judged } = push;
   const name = file === '-' ? 'the input' : file;
   const say = (line: string): void => context.warn(`${context.program}: ${line}\n`);
-  const writer = gated(noting(client, () => ({ shadow: note })));
+  const writer = gated(noting(judged ? unlessChanged(client, judged) : client, () => ({ shadow: note })));
   try {
     if (reverts.isOutdated) throw outdatedFile(name, reverts, '--force');
     // A whole CIB also brings its status and its version.

@@ -1,4 +1,4 @@
-import { holdsIn, isHeld, TARGET_ROLE, withoutStaleHolds } from '../../cib/merge/holds.js';
+import { holdsIn, isHeld, TARGET_ROLE, temporaryConstraintsIn, withoutStaleHolds } from '../../cib/merge/holds.js';
 import type { Request } from '../../cib/operations/request.js';
 import { type ResourceView, resourcesIn } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -14,7 +14,8 @@ const ownerOf = (pair: Element): string => pair.parent?.parent?.id ?? '';
  * has been stopped since, the hold becomes an ordinary stop, so that the restore does not start it.
  */
 export async function withoutEndedRestarts(client: CibClient, request: Request): Promise<Request> {
-  if (!request.input || holdsIn(request.input).length === 0) return request;
+  if (!request.input || holdsIn(request.input).length + temporaryConstraintsIn(request.input).length === 0)
+    return request;
   const current = await queryCib(client);
   const stopped = new Set(resourcesIn(current).flatMap((each) => (isDisabled(each) ? each.id : [])));
   const held = new Set(holdsIn(current).flatMap((pair) => (isHeld(pair) ? ownerOf(pair) : [])));

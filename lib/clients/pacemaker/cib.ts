@@ -133,7 +133,7 @@ export class PacemakerCib implements LiveClient {
       const cib = new Cib(before.clone());
       const { from, version } = await perform(cib, { ...request, options, origin: undefined }, environment);
       refuseIgnoredSettings(before, cib.root);
-      if (request.operation === 'replace' && request.input?.name === 'cib') keepStatus(before, cib.root);
+      if (replacesWhole(request)) keepStatus(before, cib.root);
       const patch = conditionalPatch(before, cib.root);
       const sending = patch ? await this.optionsFor(patch, before) : [];
       return async () => {
@@ -186,6 +186,9 @@ export class PacemakerCib implements LiveClient {
     this.timer = undefined;
   }
 }
+
+const replacesWhole = ({ operation, input, requests = [] }: Request): boolean =>
+  (operation === 'replace' && input?.name === 'cib') || requests.some(replacesWhole);
 
 /** A pushed CIB has an outdated status, and a DC before 2.1.7 does not restore its own after a patch. */
 function keepStatus(before: Element, after: Element): void {

@@ -1,5 +1,5 @@
 /** Finds the configuration that a file was exported from. */
-import { isTemporary, withoutHolds } from '../../../cib/merge/holds.js';
+import { withoutTemporaries } from '../../../cib/merge/holds.js';
 import { ignoreCibError, tryOrUndefined } from '../../../cib/result/error.js';
 import { parseLocalTime } from '../../../cib/time/wall-clock.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -9,7 +9,7 @@ import { configurationAt, type Journal, readJournal, revisionIn, revisionOf, ver
 import { mergeConfigurations } from '../workspace/merge.js';
 import { editable } from '../workspace/write.js';
 import { isOfCluster, isOfContent, type Mark, unmarkedClient } from './mark.js';
-import { hasTag, placeIn } from './writers.js';
+import { hasTag, isPipe, placeIn } from './writers.js';
 
 /** Only a base is looked for further back. */
 const RECENT_CHANGES = 1000;
@@ -26,11 +26,19 @@ export interface Exported {
   readonly place: string;
 }
 
+export interface Write {
+  readonly entry: JournalEntry;
+  readonly before: Element;
+  readonly after: Element;
+}
+
 export interface FileBase {
   /** Without temporary holds. */
   readonly cib: Element;
   /** It includes earlier writes of the file, which is therefore no backup. */
   readonly wasWritten: boolean;
+  /** Those of them that came from another place, and so perhaps from a colleague's copy of the same export. */
+  readonly fromElsewhere?: readonly Write[];
 }
 
 type Rank = readonly [adminEpoch: number, epoch: number];
@@ -75,25 +83,27 @@ function configurationOfRoot(journal: Journal, root: Element): Element | undefin
   return only && !other ? tryOrUndefined(() => configurationAt(journal, revisionOf(only.to))) : undefined;
 }
 
-const unheld = (cib: Element): Element => withoutHolds(cib, isTemporary);
-
 /** @returns undefined unless the base is certain */
 export async function baseOfFile(journal: Journal, { mark, root, place }: Exported): Promise<FileBase | undefined> {
   const exported = mark ? configurationOfMark(journal, mark) : root && configurationOfRoot(journal, root);
   if (!exported) return undefined;
   const rolledBack = new Set(journal.entries.map(rolledBackBy));
+  const isHere = ({ shadow = '' }: JournalEntry): boolean => placeIn(shadow) === place && !isPipe(place);
   const writes = journal.entries
-    .filter((entry) => (mark ? hasTag(entry, mark.id) : placeIn(entry.shadow ?? '') === place))
+    .filter((entry) => (mark ? hasTag(entry, mark.id) : isHere(entry)))
     .filter((entry) => isLater(entry, rankOf(revisionIn(exported))))
     .filter((entry) => !rolledBack.has(revisionOf(entry.to)) && rolledBackBy(entry) === undefined);
-  let cib = unheld(exported);
+  let cib = withoutTemporaries(exported);
+  const fromElsewhere: Write[] = [];
   for (const write of writes) {
     const around = tryOrUndefined(() => versionsAround(journal, write));
     if (!around) return undefined;
-    const edits = { base: unheld(around.before), cib: unheld(around.after) };
+    const edits = { base: withoutTemporaries(around.before), cib: withoutTemporaries(around.after) };
+    const before = cib;
     cib = editable(exported, (await mergeConfigurations(edits, { cib }, 'mine')).cib);
+    if (!isHere(write)) fromElsewhere.push({ entry: write, before, after: cib });
   }
-  return { cib, wasWritten: writes.length > 0 };
+  return { cib, wasWritten: writes.length > 0, fromElsewhere };
 }
 
 /** For a user who cannot read the history: whether the file is from this cluster, which has changed since. */

@@ -1,6 +1,6 @@
 /** Turns the replacement of the configuration, or of a part, by an XML file into edits that keep later changes. */
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
-import { isTemporary, withoutHolds, withoutStaleHolds } from '../../../cib/merge/holds.js';
+import { withoutStaleHolds, withoutTemporaries } from '../../../cib/merge/holds.js';
 import type { Request } from '../../../cib/operations/request.js';
 import { versionOf } from '../../../cib/patch/patchset.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
@@ -13,7 +13,7 @@ import { byRequest, replacing } from '../transaction/change.js';
 import type { Edits } from '../workspace/merge.js';
 import { editable } from '../workspace/write.js';
 import { baseOfFile, type Exported, type FileBase, historyFor, lastChangesIn } from './base.js';
-import { NO_REVERTS, type Reverts, revertsOf } from './reverts.js';
+import { NO_REVERTS, type Reverts, revertsOf, revertsOfCopies } from './reverts.js';
 import { fileNote } from './writers.js';
 
 export interface PushedFile extends Omit<Exported, 'root'> {
@@ -37,12 +37,12 @@ export interface Push {
    */
   readonly later?: { readonly action: 'merge' | 'restore'; readonly since: string };
   readonly reverts: Reverts;
+  /** The version that `unlessChanged` has to find, if the request is sent as it is. */
+  readonly judged?: Element | undefined;
 }
 
 const isWhole = ({ section, xpath, input }: Request): boolean =>
   input?.name === 'cib' && xpath === undefined && [undefined, 'all', 'cib'].includes(section);
-
-const unheld = (cib: Element): Element => withoutHolds(cib, isTemporary);
 
 /** A configuration after the request; undefined if that fails. */
 async function replaced(cib: Element, request: Request, now: () => Date): Promise<Element | undefined> {
@@ -72,7 +72,7 @@ function sinceExport(journal: Journal, root: Element | undefined): Journal {
 
 /** Whether the part that the file replaces has changed since its base. Changes of other parts are in both results. */
 function overwritesLater(base: Element, { base: current, cib }: Edits, mine: Element): boolean {
-  const sections = (root: Element): Element[] => unheld(root).child('configuration')?.elements() ?? [];
+  const sections = (root: Element): Element[] => withoutTemporaries(root).child('configuration')?.elements() ?? [];
   const [was, now, then, edited] = [base, current, cib, mine].map(sections) as Element[][];
   const isSame = (name: string, left?: Element[], right?: Element[]): boolean => {
     const [a, b] = [left, right].map((each) => each?.find((section) => section.name === name));
@@ -92,7 +92,13 @@ export async function pushOf(client: CibClient, file: PushedFile, now: () => Dat
   const rule = versionRule(request, current);
   if (rule === 'refused') return { edits: undefined, note: place, reverts: NO_REVERTS };
   const overwrites = file.overwrites || rule === 'wins';
-  const given: FileBase | undefined = exported && { cib: editable(exported, unheld(exported)), wasWritten: false };
+  // Pacemaker's rule protects later changes only from a CIB that has not raised its epoch.
+  const judged =
+    !overwrites && isWhole(request) && Number(root?.get('epoch')) > Number(current.get('epoch')) ? current : undefined;
+  const given: FileBase | undefined = exported && {
+    cib: editable(exported, withoutTemporaries(exported)),
+    wasWritten: false,
+  };
   const base = overwrites ? undefined : (given ?? (await baseOfFile(journal, { mark, root, place })));
   const mine = base && (await replaced(base.cib, request, now));
   const result = await replaced(current, request, now);
@@ -104,15 +110,16 @@ export async function pushOf(client: CibClient, file: PushedFile, now: () => Dat
   if (!base || !mine) {
     const found = reverts();
     const edits = isWhole(request) ? undefined : replacement;
-    return { edits, note: place, reverts: { ...found, isOutdated: found.isOutdated && !overwrites } };
+    return { edits, note: place, reverts: { ...found, isOutdated: found.isOutdated && !overwrites }, judged };
   }
   const note = fileNote(place, mark?.id);
-  const edits = { base: base.cib, cib: unheld(mine), shadow: note };
+  const edits = { base: base.cib, cib: withoutTemporaries(mine), shadow: note };
+  const ofCopies = revertsOfCopies(base, edits.cib);
   if (replacement && !overwritesLater(base.cib, replacement, edits.cib))
-    return { edits: replacement, note, reverts: NO_REVERTS };
+    return { edits: replacement, note, reverts: ofCopies, judged };
   const since = revisionIn(base.cib);
   if (base.wasWritten || !isSameConfiguration(edits.base, edits.cib))
-    return { edits, note, later: { action: 'merge', since }, reverts: NO_REVERTS };
+    return { edits, note, later: { action: 'merge', since }, reverts: ofCopies };
   return {
     edits: isWhole(request) ? undefined : replacement,
     note: place,

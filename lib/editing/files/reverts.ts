@@ -1,5 +1,5 @@
 /** The recent commands that a file without a base would revert. */
-import { isTemporary, withoutHolds } from '../../../cib/merge/holds.js';
+import { withoutTemporaries } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { JournalEntry } from '../../clients/cib/client.js';
@@ -8,6 +8,7 @@ import type { Journal } from '../journal/past.js';
 import { differingObjects } from '../objects/changes.js';
 import { type ConfiguredObject, objectName, objectsOf } from '../objects/configured.js';
 import { authorOf, withAuthor } from '../workspace/merge-conflict.js';
+import type { FileBase } from './base.js';
 import { stepsBack, valuesOf } from './values.js';
 import { isUsersCommand } from './writers.js';
 
@@ -30,13 +31,11 @@ interface Part {
 
 type Objects = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
-const unheld = (cib: Element): Element => withoutHolds(cib, isTemporary);
-
 const readerOf =
   (names: ReadonlySet<string>) =>
   (cib: Element): Objects =>
     new Map(
-      objectsOf(unheld(cib))
+      objectsOf(withoutTemporaries(cib))
         .filter((object) => names.has(objectName(object)))
         .map((object) => [objectName(object), valuesOf(object.element)] as const)
         // A set of options exists only for its values.
@@ -75,13 +74,43 @@ export interface Replacement {
   readonly place: string;
 }
 
-export function revertsOf(journal: Journal, { base, cib, now, place }: Replacement): Reverts {
-  const objects = differingObjects(unheld(base), unheld(cib)).flatMap((each) => [each, each.earlier ?? each]);
+function compared(base: Element, cib: Element) {
+  const objects = differingObjects(withoutTemporaries(base), withoutTemporaries(cib)).flatMap((each) => [
+    each,
+    each.earlier ?? each,
+  ]);
   const names = new Set(objects.map(objectName));
   const read = readerOf(names);
   const present = read(base);
   const wanted = read(cib);
   const parts = [...names].flatMap((name) => differingParts(name, present, wanted));
+  return { objects, read, present, wanted, parts };
+}
+
+const changeText = ({ object, name }: Part, entry: JournalEntry): string =>
+  withAuthor([object, name].filter(Boolean).join(': '), authorOf(entry));
+
+/**
+ * A file that lacks the edit of a write from another place has either taken it back, or is another copy of the export
+ * and never had it. If the file has other edits too, that is too uncertain for a merge.
+ * @param cib the base with the file's edits
+ */
+export function revertsOfCopies({ cib: base, fromElsewhere = [] }: FileBase, cib: Element): Reverts {
+  if (fromElsewhere.length === 0) return NO_REVERTS;
+  const { read, wanted, parts } = compared(base, cib);
+  const writes = fromElsewhere.map(({ entry, before, after }) => ({ entry, before: read(before), after: read(after) }));
+  const changes = parts.flatMap((part) => {
+    const value = valueIn(wanted, part);
+    const write = writes.findLast(
+      ({ before, after }) => valueIn(before, part) === value && valueIn(after, part) !== value,
+    );
+    return write ? changeText(part, write.entry) : [];
+  });
+  return changes.length > 0 && changes.length < parts.length ? { changes, isOutdated: true } : NO_REVERTS;
+}
+
+export function revertsOf(journal: Journal, { base, cib, now, place }: Replacement): Reverts {
+  const { objects, read, present, wanted, parts } = compared(base, cib);
   if (parts.length === 0) return NO_REVERTS;
   const isRecent = ({ time }: JournalEntry): boolean => now - time <= RECENT_MS;
   /** Undefined if the present value is a staged edit. */
@@ -103,7 +132,7 @@ export function revertsOf(journal: Journal, { base, cib, now, place }: Replaceme
   const changes = [...putBack].flatMap((part) => {
     const entry = lastChange.get(part);
     if (!entry || !isUsersCommand(entry) || entry.shadow === place) return [];
-    return withAuthor([part.object, part.name].filter(Boolean).join(': '), authorOf(entry));
+    return changeText(part, entry);
   });
   return { changes, isOutdated: changes.length > 0 && !isEarlierState };
 }

@@ -23,6 +23,9 @@ export function placeOfFile(env: Environment, file: string): string {
   return `${hostNameOf(env).slice(0, MAX_HOST_LENGTH)}:${end.replace(/\p{C}/gu, '?')}`;
 }
 
+/** Every pipe has the same place, which therefore identifies no file. */
+export const isPipe = (place: string): boolean => /:\/dev\/(?:stdin|fd\/\d+)$/.test(place);
+
 /**
  * The journal's `shadow` for the write of a file.
  * @param tag that of an `apply`, or the id of the file's mark

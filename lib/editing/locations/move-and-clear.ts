@@ -119,7 +119,7 @@ export async function clearMove(
   if (areTakenOver(checked, moved.cib)) return temporary.settle().then(() => []);
   const cleared = await clearedCib(move, checked, moved);
   if (cleared) await commit({ base: moved.cib, cib: cleared.cib });
-  await temporary.settle();
+  await (cleared ? temporary.settle() : temporary.keep());
   if (!cleared) throw new MoveRefused('moves-back');
   return cleared.relocated.flatMap(({ removed }) => removed);
 }

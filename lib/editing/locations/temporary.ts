@@ -1,4 +1,5 @@
 /** The constraints that place resources for the length of a command. See docs/design/leases.md. */
+import { TEMPORARY_BAN_SCORE, TEMPORARY_PIN_SCORE } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import { sectionIn } from '../../../cib/view/view.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
@@ -12,10 +13,6 @@ import type { Waiter } from '../../waiting/wait.js';
 import { readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeOver } from '../workspace/write.js';
-
-/** Infinite scores in spellings that no other command writes. */
-const PIN_SCORE = '+INFINITY';
-const BAN_SCORE = '-1000001';
 
 const locationsById = (cib: Element): Map<string | undefined, Element> =>
   new Map(
@@ -44,11 +41,12 @@ function writtenBy({ base, cib }: Edits): Element[] {
 
 /** Respells the scores of a move's constraints in `cib`, so that a later plain move or ban changes them. */
 export function markTemporary(edits: Edits): void {
-  for (const each of writtenBy(edits)) each.set('score', each.get('score')?.startsWith('-') ? BAN_SCORE : PIN_SCORE);
+  for (const each of writtenBy(edits))
+    each.set('score', each.get('score')?.startsWith('-') ? TEMPORARY_BAN_SCORE : TEMPORARY_PIN_SCORE);
 }
 
 const isTemporary = (constraint: Element | undefined): boolean =>
-  [PIN_SCORE, BAN_SCORE].includes(constraint?.get('score') ?? '');
+  [TEMPORARY_PIN_SCORE, TEMPORARY_BAN_SCORE].includes(constraint?.get('score') ?? '');
 
 /** Whether another command has written the constraints of these edits again, and not as temporary ones. */
 export function areTakenOver(edits: Edits, current: Element): boolean {
@@ -70,6 +68,18 @@ function reverted(current: Element, { base, cib }: Edits): Element {
     present.get(id)?.remove();
     if (section && earlier && resources.has(earlier.get('rsc')))
       section.insert(earlier.clone(), Math.min(positionOf(earlier), section.children.length));
+  }
+  return copy;
+}
+
+/** A copy of a CIB in which the constraints of these edits have the scores of a plain move or ban. */
+function lasting(current: Element, edits: Edits): Element {
+  const copy = current.clone();
+  const present = locationsById(copy);
+  for (const written of writtenBy(edits)) {
+    const each = present.get(written.id);
+    if (each && equal(each, written))
+      each.set('score', each.get('score') === TEMPORARY_PIN_SCORE ? 'INFINITY' : '-INFINITY');
   }
   return copy;
 }
@@ -111,7 +121,25 @@ export class TemporaryConstraints {
     return this.releasing;
   }
 
-  /** The command has removed the constraints, or leaves them on purpose. */
+  /** The command leaves the constraints on purpose, so a backup has to keep them too. */
+  async keep(): Promise<void> {
+    const { edits } = this;
+    if (edits && !this.releasing && this.client.backend === 'live')
+      await withCleanupGrace(() => this.rewrite((current) => lasting(current, edits)));
+    await this.settle();
+  }
+
+  /** @returns whether that has changed anything */
+  private async rewrite(change: (current: Element) => Element): Promise<boolean> {
+    const client = urgent(forced(this.client));
+    const version = await retrying(
+      () => readCurrent(client),
+      async (current) => () => writeOver(client, current, { cib: change(current.cib), renames: [] }, {}),
+    );
+    return version !== undefined;
+  }
+
+  /** The command has removed the constraints. */
   settle(): Promise<void> {
     this.releasing ??= withCleanupGrace(() => this.leases.end());
     return this.releasing;
@@ -122,15 +150,9 @@ export class TemporaryConstraints {
     await leases.close();
     const { edits } = this;
     if (!edits || !leases.hasWritten) return;
-    const client = urgent(forced(this.client));
     const write = async (): Promise<boolean> => {
       const base = withoutLocations(edits.base, await leases.superseded());
-      const version = await retrying(
-        () => readCurrent(client),
-        async (current) => () =>
-          writeOver(client, current, { cib: reverted(current.cib, { base, cib: edits.cib }), renames: [] }, {}),
-      );
-      return version !== undefined;
+      return this.rewrite((current) => reverted(current, { base, cib: edits.cib }));
     };
     const ids = writtenBy(edits)
       .map(({ id }) => id)

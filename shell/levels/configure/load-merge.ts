@@ -6,7 +6,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { resourceView, sectionIn } from '../../../cib/view/view.js';
 import { type Element, equal, positionOf } from '../../../cib/xml/element.js';
 import type { FileBase } from '../../../lib/editing/journal.js';
-import { revisionIn } from '../../../lib/editing/journal.js';
+import { outdatedFile, revertsOfCopies, revisionIn } from '../../../lib/editing/journal.js';
 import {
   type ConfiguredObject,
   changedObjects,
@@ -49,6 +49,7 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<boo
   const { file, line, prefer, note } = load;
   const { cib: base, wasWritten } = load.base;
   const workspace = await session.workspace();
+  if (!session.options.force) await refuseOtherCopy(load, workspace);
   if (isSameConfiguration(base, workspace.base)) return load.loadInto(workspace).then(() => true);
   const onBase = await loadOnBase(load);
   if (onBase && !wasWritten && differingObjects(normalized(base), normalized(onBase.cib)).length === 0) return false;
@@ -77,6 +78,15 @@ export async function mergeSaved(session: Session, load: SavedLoad): Promise<boo
     session.say('warning', `to load the file as it is: ${line} overwrite`);
   }
   return true;
+}
+
+/** @throws CibError if the file may revert the load of another copy of the same export */
+async function refuseOtherCopy(load: SavedLoad, workspace: Workspace): Promise<void> {
+  const { file, line, base } = load;
+  if (!base.fromElsewhere?.length) return;
+  const { cib } = (await loadOnBase(load)) ?? (await editsOfPresent(load, base.cib, workspace));
+  const reverts = revertsOfCopies(base, cib);
+  if (reverts.isOutdated) throw outdatedFile(file, reverts, `\`${line} overwrite\``);
 }
 
 /** The file's edits of its base; undefined if it refers to objects that were created after the save. */

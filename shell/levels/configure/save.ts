@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { isTemporary } from '../../../cib/merge/holds.js';
+import { withoutTemporaries } from '../../../cib/merge/holds.js';
 import { fromFileError } from '../../../cib/result/error.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { fileNote, markFor, placeOfFile, withMark } from '../../../lib/editing/journal.js';
@@ -38,7 +38,7 @@ export const SAVE = command({
   },
   async run({ selectors, file }, session) {
     const stored = await session.workspace();
-    const workspace = withHoldsReleased(stored, isTemporary);
+    const workspace = withHoldsReleased(stored, withoutTemporaries);
     const xml = selectors[0] === 'xml';
     const text = xml
       ? (await import('./xml.js')).xmlOf(workspace, selectors.slice(1))

@@ -60,11 +60,11 @@ const flatElements = ({ values }: FlatConfiguration): Element[] =>
   values.map((value) => new Element('value', { ...value }));
 
 /** Omits temporary stops, which loading the text would make permanent. */
-export function withHoldsReleased(workspace: Workspace, isChosen: (pair: Element) => boolean): Workspace {
-  const cib = withoutHolds(workspace.cib, isChosen);
+export function withHoldsReleased(workspace: Workspace, release: (cib: Element) => Element): Workspace {
+  const cib = release(workspace.cib);
   if (cib === workspace.cib) return workspace;
   if (!workspace.isChanged) return new Workspace(cib);
-  return Workspace.resumed(withoutHolds(workspace.base, isChosen), cib, [...workspace.changed]);
+  return Workspace.resumed(release(workspace.base), cib, [...workspace.changed]);
 }
 
 /** The printer, and the selected objects in the user's preferred order. */
@@ -136,7 +136,7 @@ export const SHOW = command({
       .catch(async (error: unknown) => (await import('./stored.js')).storedConfiguration(session, error));
     const omitted = omittedHoldsText(stored.cib);
     if (omitted) session.say('warning', omitted);
-    const workspace = withHoldsReleased(stored, isOfRestart);
+    const workspace = withHoldsReleased(stored, (cib) => withoutHolds(cib, isOfRestart));
     const secrets = words.filter((text) => text.startsWith('obscure:')).map((text) => text.slice('obscure:'.length));
     const selectors = withSharedObjects(
       workspace,

@@ -1,6 +1,6 @@
 /** Reads the statements of a file, an edited text or a script. */
 
-import { endedIn, HELD, holdsIn, isOfRestart, releaseHolds } from '../../../cib/merge/holds.js';
+import { endedIn, HELD, holdsIn, isOfRestart, releaseHolds, removedIn } from '../../../cib/merge/holds.js';
 import { CibError, inFile, throwAll } from '../../../cib/result/error.js';
 import { resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -88,11 +88,16 @@ export async function readSources(
   const sources = given.map((source) => ({ ...source, text: withoutMark(source.text) }));
   for (const { text, variables } of sources) session.mask.add(text, variables);
   const mistakes = checkPunctuation(session, sources);
-  const drafts = await draftsOf(session, workspace, sources).catch((error: unknown) => {
+  const stated = await draftsOf(session, workspace, sources).catch((error: unknown) => {
     // A mistake may explain the error.
     for (const { located } of mistakes) session.say('warning', located);
     throw error;
   });
+  const isRemoved = removedIn(workspace.cib);
+  const stale = new Set(stated.filter(({ element }) => isRemoved(element)));
+  const drafts = stated.filter((draft) => !stale.has(draft));
+  for (const { element } of stale)
+    session.say('warning', `${element.id} is ignored: its score marks the temporary constraint of a move or restart`);
   // XML can bring back the hold of a restart. The DC would end it, and so start what the plan shows as stopped.
   if (sources.some(({ xml }) => xml))
     releaseHolds(drafts.flatMap(({ element }) => holdsIn(element).filter(isOfRestart)).filter(endedIn(workspace.cib)));

@@ -119,6 +119,11 @@ export class PcsContext {
     return file === undefined ? env : { ...env, CIB_file: file, CIB_shadow: undefined };
   }
 
+  /** Wraps the client for the rest of the command. */
+  wrapCib(wrap: (client: CibClient) => CibClient): void {
+    this.client = this.cib().then(wrap);
+  }
+
   cib(): Promise<CibClient> {
     this.client ??= this.isLive
       ? this.world.cib().then((client) => watchingTrials(client, this.world.now, (text) => this.reports.warning(text)))

@@ -6,7 +6,7 @@ import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { Element, equal } from '../../../cib/xml/element.js';
 import { liveSource } from '../../../lib/clients/cib/client.js';
 import { configuredSecrets } from '../../../lib/command/crm-conf.js';
-import { type PushedFile, pushOf, revertWarnings } from '../../../lib/editing/journal.js';
+import { type PushedFile, pushOf, revertWarnings, unlessChanged } from '../../../lib/editing/journal.js';
 import { conflictText, readCurrent } from '../../../lib/editing/workspace.js';
 import type { PcsContext } from '../cli/context.js';
 import { Refused } from '../cli/errors.js';
@@ -30,7 +30,7 @@ export async function mergePushed(context: PcsContext, name: string, file: Pushe
   const client = await context.cib().catch(ignoreCibError);
   const push = client && (await pushOf(client, file, () => world.now()));
   if (!push) return false;
-  const { edits, later, reverts } = push;
+  const { edits, later, reverts, judged } = push;
   if (later?.action === 'restore')
     reports.forceableError(
       `The file has no new edits, so pushing it would only revert the changes since revision ${later.since}`,
@@ -42,6 +42,7 @@ export async function mergePushed(context: PcsContext, name: string, file: Pushe
   else for (const warning of revertWarnings(name, reverts)) reports.warning(warning);
   reports.check();
   context.pushed = push.note;
+  if (!edits && judged && context.isLive) context.wrapCib((each) => unlessChanged(each, judged));
   if (!edits) return false;
   try {
     await context.write(edits, pushRemovalPolicy(context));

@@ -207,7 +207,7 @@ async function moveAndClear(context: PcsContext, id: string, node: string | unde
     await wait().catch(async (error: unknown) => {
       if (!(error instanceof Refused)) throw error;
       // `--wait=n` limits the wait, not the move.
-      await temporary.settle();
+      await temporary.keep();
       reports.warning(constraintLeft(id, node));
       throw error;
     });

@@ -2,7 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
+import { isChange } from '../../../../cib/operations/table.js';
+import { withCall } from '../../../../lib/clients/cib/forced.js';
 import { AGENT_SUFFIX } from '../../../../lib/clients/cib/protocol.js';
+import { standIns } from '../../../../lib/clients/stand-ins.js';
 import { runCommandLine } from '../../../harness/command-line.js';
 import { serveCib } from '../../../harness/served-cib.js';
 import { SMALL } from '../../../shell/harness.js';
@@ -40,8 +43,8 @@ async function cluster(t: Test) {
     return output;
   };
   const write = (text: string, name = 'f'): void => writeFileSync(join(HOME, name), text);
-  const edit = (from: string | RegExp, to: string): void =>
-    write(readFileSync(join(HOME, 'f'), 'utf8').replace(from, to));
+  const edit = (from: string | RegExp, to: string, name = 'f'): void =>
+    write(readFileSync(join(HOME, 'f'), 'utf8').replace(from, to), name);
   write(definition());
   await must(APPLY);
   return { run, must, write, edit, clock, show: () => must('crm configure show') };
@@ -167,6 +170,98 @@ for (const save of ['pcs cluster cib $HOME/f', 'cibadmin --query > $HOME/f', 'cr
         t.match(await show(), new RegExp(`port=${port}.*size=9`, 's'));
       }
     });
+
+const SIZE = /(?<=size=|"size" value=")\d/;
+const PIPED = 'cibadmin --replace --scope configuration --xml-pipe < $HOME/f';
+const ofOther = (line: string): string => line.replace('$HOME/f', '$HOME/other');
+
+for (const [save, write] of [
+  ['crm configure save $HOME/f', UPDATE],
+  ['pcs cluster cib $HOME/f', PUSH],
+  ['pcs cluster cib $HOME/f', REPLACE],
+  ['cibadmin --query > $HOME/f', PIPED],
+] as const) {
+  t.test(`${write} keeps the edit of a colleague who has exported the same revision`, async (t) => {
+    const { must, edit, show } = await cluster(t);
+    await must(save);
+    edit(SIZE, '9', 'other');
+    await must(save.replace('$HOME/f', '$HOME/mine'), 'crm node standby alpha', ofOther(write));
+    edit(PORT, '2');
+    if (write !== PIPED) {
+      await t.rejects(must(write), /would also revert.*primitive db: size/s, 'a copy of the same file is refused');
+      await must('cat $HOME/mine > $HOME/f');
+      edit(PORT, '2');
+    }
+    await must(write);
+    t.match(await show(), /port=2.*size=9/s);
+  });
+
+  if (write !== PIPED)
+    t.test(`${write} of a copy can go on from an edit, or take it back`, async (t) => {
+      const { must, edit, show } = await cluster(t);
+      await must(save, CHANGE);
+      for (const port of ['2', '3', '1']) {
+        edit(PORT, port, `copy${port}`);
+        await must(write.replace('$HOME/f', `$HOME/copy${port}`));
+        t.match(await show(), new RegExp(`port=${port}.*size=9`, 's'));
+      }
+    });
+}
+
+for (const write of ['cibadmin --replace --xml-file $HOME/f', 'pcs cluster cib-push $HOME/f'])
+  t.test(`${write} keeps a change that arrives before any of its requests`, async (t) => {
+    const { run, must, edit, show } = await cluster(t);
+    const find = standIns.find as NonNullable<typeof standIns.find>;
+    let before = async (_isWrite: boolean): Promise<void> => {};
+    standIns.find = () => {
+      const found = find() as NonNullable<ReturnType<typeof find>>;
+      const openCib: typeof found.openCib = async (...given) => {
+        const client = await found.openCib(...given);
+        return withCall(client, (request) => before(isChange(request.operation)).then(() => client.call(request)));
+      };
+      return { ...found, openCib };
+    };
+    for (let at = 0, isLast = false; !isLast; at++) {
+      await must('crm resource param db set size 1', 'cibadmin --query > $HOME/f');
+      edit(/ cib-last-written="[^"]*"/, '');
+      edit(PORT, String(at + 2));
+      edit(/ epoch="\d+"/, ` epoch="${(at + 1) * 100}"`);
+      let requests = 0;
+      before = async (isWrite) => {
+        if (requests++ < at && !isWrite) return;
+        isLast = isWrite;
+        before = async () => {};
+        await must(CHANGE);
+      };
+      await run(write);
+      t.match(await show(), 'size=9', `request ${at}`);
+    }
+    await must('cibadmin --query > $HOME/f');
+    edit(/ cib-last-written="[^"]*"/, '');
+    edit(PORT, '1');
+    edit(/ epoch="\d+"/, ' epoch="5000"');
+    await must(write);
+    t.match(await must('cibadmin --query'), / epoch="500[01]"/, 'alone, it brings its version');
+  });
+
+for (const [save, write] of [
+  ['crm configure save $HOME/f', 'crm configure load replace $HOME/f'],
+  ['cibadmin --query > $HOME/f', 'crm configure load xml replace $HOME/f'],
+  ['pcs cluster cib $HOME/f', `${PUSH} --force`],
+  ['cibadmin --query --scope configuration > $HOME/f', REPLACE],
+  ['cibadmin --query --scope constraints > $HOME/f', REPLACE.replace('configuration', 'constraints')],
+] as const)
+  t.test(`${write} restores no temporary constraint after ${save}`, async (t) => {
+    const { must, show } = await cluster(t);
+    const scores = { 'cli-prefer-db': '+INFINITY', 'cli-ban-app-on-beta': '-1000000', 'cli-prefer-app': 'INFINITY' };
+    const each = (command: string): string[] =>
+      Object.entries(scores).map(
+        ([id, score]) =>
+          `cibadmin ${command} --scope constraints --xml-text '<rsc_location id="${id}" rsc="${id.split('-')[2]}" node="alpha" score="${score}"/>'`,
+      );
+    await must(...each('--create'), save, ...each('--delete'), write);
+    t.same((await show()).match(/cli-\S+/g), ['cli-prefer-app']);
+  });
 
 t.test('a root that fits two revisions is no base', async (t) => {
   const { run, must, edit, clock } = await cluster(t);
