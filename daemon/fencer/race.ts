@@ -1,5 +1,5 @@
 /** What one of two nodes does before it switches the other, which may be trying the same. See docs/design/fencing.md. */
-import type { DeviceResult, RaceWait } from '../../lib/clients/fencer/fencer.js';
+import { type DeviceResult, FAILED_QUERY, type RaceWait } from '../../lib/clients/fencer/fencer.js';
 import { agentAction, type Device, reportsOff, succeeded, supports, unfences } from '../../lib/fencing/device.js';
 import { isolates } from '../../lib/fencing/effects.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
@@ -59,7 +59,7 @@ function failedQuery(answers: readonly Answer[], target: string): DeviceResult |
   const { status, exitStatus, reason, diagnostics } = failed.result;
   const exit = exitStatus === 0 ? 'no disk lists a node' : `exit status ${exitStatus}`;
   const cause = reason || (status === 'done' ? exit : statusText(status));
-  const text = `Could not query the status of ${target} using ${failed.device.id}: ${cause}`;
+  const text = `${FAILED_QUERY} of ${target} using ${failed.device.id}: ${cause}`;
   return { ...refusal(text), ...(diagnostics !== undefined && { diagnostics }) };
 }
 

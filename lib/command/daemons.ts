@@ -22,7 +22,8 @@ export const localDaemons = (env: ClientEnvironment, program: string): Daemons =
   controller: async () => (await import('../clients/controller/controller.js')).connectController(env, program),
   async fencer(tag, isForced) {
     const { connectFencer } = await import('../clients/fencer/live.js');
-    const fencer = await connectFencer(env, tag ? `${program}.${tag}` : program);
+    const { reportingRaces } = await import('../clients/fencer/race-notice.js');
+    const fencer = reportingRaces(await connectFencer(env, tag ? `${program}.${tag}` : program));
     return isForced ? fencer : (await import('./fencer-guard.js')).guardedFencer(fencer, env, program);
   },
 });

@@ -37,6 +37,8 @@ export interface PowerHardware {
   /** For all nodes alike. */
   isReachable(): boolean;
   isOff(target: string): boolean;
+  /** An agent fails at once if the device is unreachable, as without a route. */
+  readonly failsAtOnce?: boolean;
   /** For how long an agent waits for the answer to a lost query before it repeats that, or gives up. */
   hangMs(target: string): number;
 }
@@ -76,7 +78,8 @@ export class FakePower {
       const exit = (exitStatus: number): void => resolve({ status: 'done', exitStatus, reason: '', output: '' });
       const send = (): void => {
         const isQuery = action !== 'off' && action !== 'reboot';
-        if (!hardware.isReachable()) {
+        if (hardware.failsAtOnce && !hardware.isReachable()) exit(1);
+        else if (!hardware.isReachable()) {
           const pause = Math.max(REPEAT_MS, isQuery ? hardware.hangMs(target) : 0);
           const left = giveUpAt - timeline.now;
           host.after(Math.min(pause, left), pause < left ? send : () => exit(1));

@@ -1,7 +1,12 @@
 import { UNFENCED } from '../../../cib/cluster/attributes.js';
 import { CibError } from '../../../cib/result/error.js';
 import { isRemoteNode } from '../../../lib/clients/executor/executor.js';
-import { type FencingAction, type FencingRequest, UNSEEN_BOOT } from '../../../lib/clients/fencer/fencer.js';
+import {
+  FAILED_QUERY,
+  type FencingAction,
+  type FencingRequest,
+  UNSEEN_BOOT,
+} from '../../../lib/clients/fencer/fencer.js';
 import { isSameName } from '../../../lib/clients/membership/registry.js';
 import { invariant } from '../../../lib/os/invariant.js';
 import type { CompletionAction } from '../transition/execution.js';
@@ -16,13 +21,23 @@ interface Attempt {
   isSent: boolean;
 }
 
+interface Failures {
+  readonly count: number;
+  readonly request: FencingRequest;
+  /** When the last one was counted, on the host's clock. */
+  readonly at: number;
+}
+
+/** A query of an unreachable device can fail at once. Its repetitions count only at this pace, to outlast an outage. */
+const FAILED_QUERY_INTERVAL_MS = 15_000;
+
 /** The DC's running fencing actions. */
 export class FencingRequests {
   /** By request id, which is unique within the term. */
   private readonly attempts = new Map<number, Attempt>();
   private lastId = 0;
   /** Consecutive failures, by target. */
-  private readonly failures = new Map<string, { readonly count: number; readonly request: FencingRequest }>();
+  private readonly failures = new Map<string, Failures>();
   /** The nodes that the latest transition is to fence or unfence. */
   private plannedTargets: readonly string[] = [];
   /** Remote nodes that were not connected because they are being fenced. */
@@ -166,10 +181,12 @@ export class FencingRequests {
 
   private fail(id: number, { action, request }: Attempt, reason: string): void {
     const { target } = request;
-    const { log, options } = this.host;
+    const { log, options, now } = this.host;
     log('notice', `Fencing action ${action.id} for ${target} failed (${reason}): aborting transition`);
-    const count = (this.failures.get(target)?.count ?? 0) + 1;
-    this.failures.set(target, { count, request });
+    const last = this.failures.get(target);
+    const isRepetition = last && reason.startsWith(FAILED_QUERY) && now < last.at + FAILED_QUERY_INTERVAL_MS;
+    const { count, at } = isRepetition ? last : { count: (last?.count ?? 0) + 1, at: now };
+    this.failures.set(target, { count, request, at });
     const givesUp = count >= options.fencingAttempts;
     if (givesUp) log('warning', `Too many failures (${count}) to fence ${target}, giving up`);
     this.end(id, givesUp ? 'wait' : 'restart');

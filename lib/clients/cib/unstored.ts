@@ -66,7 +66,7 @@ export function continueIfUnstored(error: unknown): Reply {
 
 let delayListener: ((reason: string) => void) | undefined;
 
-/** Reports why the CIB manager keeps a request of this process waiting. */
+/** Reports why a daemon keeps a request of this process waiting. */
 export function onDelayedReply(report: (reason: string) => void): void {
   delayListener = report;
 }

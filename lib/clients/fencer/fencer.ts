@@ -77,6 +77,9 @@ export interface RaceWait {
   readonly until?: number;
 }
 
+/** Begins the reason of a fencing that has failed before that wait. */
+export const FAILED_QUERY = 'Could not query the status';
+
 /** Only the fencer that waits knows of its `race`. */
 export type PendingFencing = FencingAction & { readonly race?: RaceWait | undefined };
 

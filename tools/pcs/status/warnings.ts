@@ -1,5 +1,10 @@
+import { isMember } from '../../../cib/cluster/node-state.js';
+import { unpack } from '../../../cib/cluster/unpack.js';
+import { defersFencing, nodeWaits } from '../../../cib/cluster/waits/nodes.js';
+import { delaysOf } from '../../../cib/cluster/waits/operations.js';
 import { provisionalWaits } from '../../../cib/cluster/waits/provisional.js';
-import { waitLines } from '../../../cib/cluster/waits/wait.js';
+import { type Wait, waitLines } from '../../../cib/cluster/waits/wait.js';
+import { WAIT_ATTRIBUTE } from '../../../cib/document/blocks.js';
 import { DOUBLE_RUN, doubleRunWarnings } from '../../../cib/document/double-runs.js';
 import { droppedWarnings, noticesIn, unresolvedChanges } from '../../../cib/document/dropped.js';
 import { storageFailuresIn, storageWarnings } from '../../../cib/document/storage.js';
@@ -7,6 +12,7 @@ import { failedRollbacksIn, type Trial, trialWarnings } from '../../../cib/docum
 import { disabledFencingWarnings } from '../../../cib/options/fencing-advice.js';
 import { unwatchedWarnings } from '../../../cib/options/self-fencing.js';
 import { isRelocation } from '../../../cib/references/relocation.js';
+import { tryOrUndefined } from '../../../cib/result/error.js';
 import { evaluateRule } from '../../../cib/rules/rule.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import { configuredPrimitives, mayBe, sectionEntries } from '../../../cib/view/view.js';
@@ -22,11 +28,20 @@ export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => 
   ...unwatchedWarnings(cib, now.getTime()),
   ...movedWarnings(cib, now),
   ...storageWarnings(storageFailuresIn(cib)),
-  ...waitLines(provisionalWaits(cib, 'pcs')),
+  ...waitLines([...deferredFencings(cib, now), ...provisionalWaits(cib, 'pcs')]),
   ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
   ...trialWarnings(trial, failedRollbacksIn(cib), now.getTime()),
   ...findBlocks(cib, now.getTime()).warnings,
 ];
+
+/** The lost nodes that the cluster does not fence at once, on purpose. */
+function deferredFencings(cib: Element, now: Date): Wait[] {
+  const states = cib.child('status')?.elements('node_state') ?? [];
+  if (states.every((state) => isMember(state) && !state.has(WAIT_ATTRIBUTE))) return [];
+  const cluster = tryOrUndefined(() => unpack(cib, { now: now.getTime(), noCounts: true }));
+  const deferred = new Set(cluster?.nodes.flatMap((node) => (defersFencing(cluster, node) ? node.name : [])));
+  return cluster ? [...nodeWaits(cluster, delaysOf(cluster), 'pcs')].filter(({ node = '' }) => deferred.has(node)) : [];
+}
 
 /** Agents for which method=cycle is appropriate. */
 const CYCLE_AGENTS = ['fence_sbd', 'fence_heuristics_ping'];

@@ -8,11 +8,12 @@ import { queryWaits } from '../../../../lib/status/waits.js';
 import { progressText } from '../../../../lib/waiting/pending.js';
 import { explain } from '../../../../lib/why/explain.js';
 import { explanationText } from '../../../../lib/why/text.js';
+import { warningsOf } from '../../../../tools/pcs/status/warnings.js';
 import { viewOf } from '../../../../web/view/cluster.js';
 import { problemsOf } from '../../../../web/view/problems.js';
 import { withWaits } from '../../../../web/view/waits.js';
 import { primitive } from '../../../harness/cib.js';
-import { type Incident, NOW, PENDING, scheduled } from '../../scheduler/history.js';
+import { type Incident, incidentCib, NOW, PENDING, scheduled } from '../../scheduler/history.js';
 
 const slow = (id: string): string =>
   primitive(id, `<operations><op id="${id}-start" name="start" interval="0" timeout="10min"/></operations>`);
@@ -119,6 +120,13 @@ t.test('maintenance mode is the reason why a lost node is not fenced', async (t)
     waitLines(waits).join('\n'),
     /n3, which needs fencing.*No node is fenced in maintenance mode.*maintenance off/s,
   );
+});
+
+t.test('pcs names a race and maintenance mode too', async (t) => {
+  const warnings = (incident: Incident) => warningsOf(incidentCib(incident), new Date(NOW * 1000)).join('\n');
+  t.match(warnings({ ...LOST, states: notice('race', `0 0 n3 30 ${NOW + 18}`) }), /race delay.*waits 30s, until/s);
+  t.match(warnings({ ...LOST, options: { ...LOST.options, 'maintenance-mode': 'true' } }), /maintenance-mode=false/);
+  t.notMatch(warnings(LOST), /n3/, 'the list of nodes shows an ordinary fencing');
 });
 
 t.test('stale records are not waits', async (t) => {

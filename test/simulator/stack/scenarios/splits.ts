@@ -140,12 +140,35 @@ const hangsForAStep = (stepMs: number, survivors: number): Scenario => ({
   },
 });
 
+const outlastsRefusals: Scenario = {
+  features: PAIR,
+  async play(run) {
+    const { site, faults } = run;
+    const { timeline } = site;
+    const [first] = site.nodelist as [Member, Member];
+    await serveOn(run, first);
+    const reachableAt = timeline.now + 90_000;
+    const isOff = (name: string): boolean => site.machineOf(name) === undefined;
+    const isReachable = (): boolean => timeline.now >= reachableAt;
+    site.power.hardware = { switchingMs: () => 1000, hangMs: () => 0, isReachable, isOff, failsAtOnce: true };
+    faults.crash(first.name);
+    await run.pass(100_000);
+    assert.ok(
+      site.power.switched.some(({ target }) => target === first.name),
+      'the dead peer is fenced',
+    );
+    site.bootAll();
+    await run.until('all nodes have joined', () => run.oracle.isAsConfigured);
+  },
+};
+
 export const SPLITS: Readonly<Record<string, Scenario>> = {
   'a split of two nodes leaves one survivor, with every acknowledged change': leavesOneSurvivor({ hasTwoNode: true }),
   'one of two nodes survives an outage that also cuts off their power devices': survivesOutages(STEP_MS),
   'a race delay of 30 s covers queries that hang for their whole timeout': survivesOutages(2 * STEP_MS),
   'a query that hangs for a whole race delay switches both nodes off': hangsForAStep(STEP_MS, 0),
   'with twice that race delay one node survives it': hangsForAStep(2 * STEP_MS, 1),
+  'a waiting node outlasts an outage in which its queries fail at once': outlastsRefusals,
   'power devices that are slower than the race delay switch both nodes off': isTooSlow,
   'a split of two nodes with a quorum device leaves one survivor, with every acknowledged change': leavesOneSurvivor({
     hasQdevice: true,
