@@ -124,7 +124,9 @@ export function revertsOf(journal: Journal, { base, cib, now, place }: Replaceme
       const written = valueIn(after, part);
       if (old === written) continue;
       if (!lastChange.has(part)) lastChange.set(part, written === valueIn(present, part) ? entry : undefined);
-      if (old === valueIn(wanted, part) && isRecent(entry)) putBack.add(part);
+      // A file that has the object is no export from before its creation.
+      const isCreation = part.name !== undefined && !before.has(part.object) && !isOptionSet(part.object);
+      if (old === valueIn(wanted, part) && isRecent(entry) && !isCreation) putBack.add(part);
     }
     isEarlierState = parts.every((part) => valueIn(before, part) === valueIn(wanted, part));
     if (isEarlierState) break;

@@ -13,7 +13,8 @@ import type { PcsContext } from './context.js';
 
 const PUSH: Partial<TransactionSettings> = {
   problem: "the file conflicts with later changes of the cluster's configuration; nothing was changed",
-  advice: 'Save the CIB and edit it again, or overwrite those changes with `cibadmin --replace --force`',
+  advice:
+    'Save the CIB and edit it again, or overwrite those changes with `cibadmin --replace --force --scope configuration`',
 };
 
 /** @param changed the objects that the command has edited on purpose; by default, all that differ */

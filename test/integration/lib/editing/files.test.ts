@@ -305,3 +305,11 @@ t.test('no force stores a mask in the cluster', async (t) => {
     t.notMatch(await show(), 'primitive new');
   }
 });
+
+t.test('a generated file may omit a value with which its resource was created', async (t) => {
+  const { must, write, show } = await cluster(t);
+  await must('crm configure primitive vip Thing params ip=1 nic=lo op monitor interval=10s');
+  write('primitive vip Thing params ip=2\n');
+  t.notMatch(await must(UPDATE), 'revert');
+  t.match(await show(), 'ip=2');
+});
