@@ -23,7 +23,7 @@ export const isHoldingBan = (constraint: Element | undefined): boolean =>
   constraint !== undefined && isBan(constraint) && constraint.some((part) => part.get('score') === HELD_SCORE);
 
 /** The scores of a move that leaves no constraint. No other command writes these spellings either. */
-export const TEMPORARY_PIN_SCORE = '+INFINITY';
+export const TEMPORARY_PIN_SCORE = '1000001';
 export const TEMPORARY_BAN_SCORE = '-1000001';
 
 /** Whether an element is a constraint that its command will remove again. */

@@ -206,7 +206,7 @@ for (const [line, colleague, kept] of [
     program.process.crash();
     await stage.pass(10_000);
     t.match(await stage.text(), kept);
-    t.notMatch(await stage.text(), /STOPPED|\+INFINITY|-100000/);
+    t.notMatch(await stage.text(), /STOPPED|100000[01]/);
   });
 
 t.test('a slow command keeps its lease, and the revert restores what the move replaced', async (t) => {

@@ -253,7 +253,7 @@ for (const [save, write] of [
 ] as const)
   t.test(`${write} restores no temporary constraint after ${save}`, async (t) => {
     const { must, show } = await cluster(t);
-    const scores = { 'cli-prefer-db': '+INFINITY', 'cli-ban-app-on-beta': '-1000000', 'cli-prefer-app': 'INFINITY' };
+    const scores = { 'cli-prefer-db': '1000001', 'cli-ban-app-on-beta': '-1000000', 'cli-prefer-app': 'INFINITY' };
     const each = (command: string): string[] =>
       Object.entries(scores).map(
         ([id, score]) =>
