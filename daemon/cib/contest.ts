@@ -29,6 +29,8 @@ export class Contest {
   /** Whether the configuration has a change that this contest puts at risk. */
   hasChanges = false;
   private isEnding = false;
+  /** The waiting clients were told a shorter time. */
+  private isProlonged = false;
 
   constructor(private cause: Contested) {
     this.patience = cause.awaitsFencing ? FENCING_TIMEOUT_TICKS : STORE_TIMEOUT_TICKS;
@@ -42,6 +44,7 @@ export class Contest {
   object(cause: Contested): void {
     if (!cause.awaitsFencing) this.patience = Math.min(this.patience, STORE_TIMEOUT_TICKS);
     else if (!this.cause.awaitsFencing) this.patience = FENCING_TIMEOUT_TICKS;
+    this.isProlonged ||= cause.awaitsFencing && !this.cause.awaitsFencing;
     this.cause = cause;
     this.isEnding = false;
   }
@@ -54,7 +57,10 @@ export class Contest {
 
   withhold(replies: readonly Reply[]): Effect[] {
     this.withheld.push(...replies);
-    if (this.patience <= 0) return this.expire();
+    return this.patience <= 0 ? this.expire() : this.notices(replies);
+  }
+
+  private notices(replies: readonly Reply[]): Effect[] {
     const { absent, isFenceable } = this.cause;
     const end = `${absent.join(', ') || 'an absent node'} ${absent.length > 1 ? 'are' : 'is'} ${isFenceable ? 'fenced' : 'back'}`;
     const reason = `the change is in effect; waiting up to ${this.patience}s for it to become final when ${end}`;
@@ -63,7 +69,9 @@ export class Contest {
 
   tick(): Effect[] {
     this.patience--;
-    return this.expire();
+    const notices = this.isProlonged ? this.notices(this.withheld) : [];
+    this.isProlonged = false;
+    return [...notices, ...this.expire()];
   }
 
   get withholds(): boolean {

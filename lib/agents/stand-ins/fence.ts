@@ -22,6 +22,8 @@ const QUERY_ACTIONS = ['metadata', 'monitor', 'status', 'list', 'list-status', '
 const success = (output = ''): DeviceResult => ({ status: 'done', exitStatus: 0, reason: '', output });
 const failure = (reason: string): DeviceResult => ({ status: 'done', exitStatus: 1, reason, output: '' });
 
+const POWERED_OFF: DeviceResult = { ...success(), exitStatus: 2 };
+
 const isPowerAction = (action: string | undefined): action is 'on' | 'off' | 'reboot' =>
   action === 'on' || action === 'off' || action === 'reboot';
 
@@ -29,9 +31,10 @@ const isPowerAction = (action: string | undefined): action is 'on' | 'off' | 're
 export async function runFenceStandIn(store: CopyStore, node: string, run: FenceStandInRun): Promise<DeviceResult> {
   const { device: resource, agent, parameters } = run;
   if (run.action === 'list') return success([...store.nodes, ...store.cluster.ports].join('\n'));
+  const target = store.nodes.find((name) => isSameName(name, run.target ?? ''));
+  if (run.action === 'status' && target !== undefined && !store.isPowered(target)) return POWERED_OFF;
   if (!isPowerAction(run.action)) return success();
   const action = isPowerAction(parameters['action']) ? parameters['action'] : run.action;
-  const target = store.nodes.find((name) => isSameName(name, run.target ?? ''));
   if (target === undefined) return failure(`${run.target} is not a node of the lab`);
   const record = (exit: number): void => {
     if (action !== 'on') store.record({ kind: 'fence', node, resource, target, exit }, systemClock.now());
