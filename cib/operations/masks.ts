@@ -84,8 +84,9 @@ export function masksWithoutValue(before: Element, after: Element): Field[] {
   const storedValues = storedValuesIn(before);
   const isKept = (field: Field, stored: string): boolean =>
     field.value === stored ||
-    // The CIB manager refuses an ambiguous mask itself.
-    (!hasEditedMask(field.name, field.value) && countMasks(restored(field, stored) ?? '') <= countMasks(stored));
+    // The CIB manager refuses an ambiguous mask itself. Beside 0.9.0 it restores only the named passwords.
+    (!hasEditedMask(field.name, field.value) &&
+      countMasks(restored(field, stored, 'named') ?? '') <= countMasks(stored));
   return masks.filter((field) => !storedValues(field).some((stored) => isKept(field, stored)));
 }
 

@@ -1,7 +1,9 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { withoutTemporaries } from '../../../cib/merge/holds.js';
 import type { StoredSecret } from '../../../cib/operations/request.js';
-import { CibError, ignoreCibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError, tryOrUndefined } from '../../../cib/result/error.js';
+import { parseXml } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { SecretFiles } from '../../../lib/agents/secret-files.js';
 import { runsPacemaker } from '../../../lib/clients/cib/client.js';
@@ -57,6 +59,13 @@ export function partsOf(context: PcsContext): readonly BackupPart[] {
   ];
 }
 
+/** A restore would make the temporary stop or constraint of a running command permanent. */
+function lasting(text: string): string {
+  const cib = tryOrUndefined(() => parseXml(text));
+  const cleaned = cib && withoutTemporaries(cib);
+  return cleaned && cleaned !== cib ? serializePretty(cleaned) : text;
+}
+
 /** Prefers the live CIB, because the file on disk may be damaged or stale. Uses the file if the cluster is stopped. */
 async function currentCib(context: PcsContext, directory: string): Promise<string> {
   // Always read, as a permission check: a backup requires access to the CIB directory.
@@ -95,7 +104,7 @@ async function filesOf(context: PcsContext): Promise<Map<string, Buffer>> {
   for (const { name, path, isRequired } of partsOf(context)) {
     if (!existsSync(path) && !isRequired) continue;
     try {
-      if (name === 'cib.xml') files.set(name, Buffer.from(await currentCib(context, dirname(path))));
+      if (name === 'cib.xml') files.set(name, Buffer.from(lasting(await currentCib(context, dirname(path)))));
       else if (!statSync(path).isDirectory()) files.set(name, readFileSync(path));
       else for (const each of readdirSync(path)) files.set(`${name}/${each}`, readFileSync(join(path, each)));
     } catch (error) {

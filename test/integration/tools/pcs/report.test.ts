@@ -47,6 +47,15 @@ t.test('pcs config backup', { skip }, async (t) => {
   const { stdout } = spawnSync('tar', ['-tjf', at('new.tar.bz2')], { encoding: 'utf8' });
   t.equal(stdout, 'version.txt\ncib.xml\ncorosync.conf\nuidgid.d/\nuidgid.d/a\n');
 
+  const pins = ['1000001', 'INFINITY'].map(
+    (score, at) => `<rsc_location id="cli-prefer-r${at}" rsc="r${at}" node="n1" score="${score}"/>`,
+  );
+  writeFileSync(at('cib.xml'), `<cib><configuration><constraints>${pins.join('')}</constraints></configuration></cib>`);
+  t.match(await pcs(`config backup ${at('moving')}`, { env }), { code: 0 });
+  const saved = spawnSync('tar', ['-xjOf', at('moving.tar.bz2'), 'cib.xml'], { encoding: 'utf8' }).stdout;
+  t.same(saved.match(/cli-prefer-\w+/g), ['cli-prefer-r1'], 'it lacks the constraint of a running move');
+  writeFileSync(at('cib.xml'), '<cib/>');
+
   t.match(await pcs(`config backup ${at('old')} --force`, { env }), { code: 0 });
   writeFileSync(at('corosync.conf'), 'damaged');
   // As a lab node, the command needs neither systemd nor the hacluster account.
