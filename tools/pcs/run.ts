@@ -116,6 +116,14 @@ async function prepare(route: Route, context: PcsContext): Promise<readonly stri
   return withActualIds(route.path, route.words, context);
 }
 
+async function run(command: PcsCommand, words: readonly string[], context: PcsContext): Promise<PcsResult | undefined> {
+  try {
+    return (await command.run(words, context)) ?? undefined;
+  } finally {
+    context.awaited?.close();
+  }
+}
+
 async function perform(
   command: PcsCommand,
   words: readonly string[],
@@ -126,7 +134,7 @@ async function perform(
     return (await import('./cli/dry-run.js')).dryRun(command, words, context);
   if (context.has('if-plan')) await (await import('./cli/dry-run.js')).admitPlan(command, words, context);
   context.createMissingFile();
-  const answer = (await command.run(words, context)) ?? undefined;
+  const answer = await run(command, words, context);
   if (!answer?.cmd || formatOf(context.given) !== 'cmd' || !command.options?.includes('f')) return answer;
   const commands = answer.cmd();
   const { warnOfTakenIds } = await import('./editing/export-ids.js');

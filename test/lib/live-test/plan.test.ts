@@ -70,7 +70,13 @@ t.test('a split runs only if it cuts off one node, which is then fenced', async 
     [SITE, 3, 'isolate node2\nheal', /cannot run on the real cluster/],
     [power('node1 node2 node3 node4 node5'), 5, 'split node2 and node3', /cuts off only one node/],
     [power('node1 node3'), 3, 'split node2', /needs working fencing, but node2 would not be fenced/],
-    [power(pair, 'pcmk_delay_max=10s'), 2, 'split node2', /would fence node1.*if the side of node2 fences first/],
+    [power(pair, 'pcmk_delay_max=10s'), 2, 'split node2', /would fence node1, where this command runs/],
+    [
+      `${power(pair, 'pcmk_delay_max=10s')}\nproperty fencing-race-delay=0`,
+      2,
+      'split node2',
+      /would fence node1.*if the side of node2 fences first/,
+    ],
     [power(pair, 'pcmk_delay_base=node1:10s'), 2, 'split node1', undefined],
     [power(pair, 'pcmk_delay_base=node2:10s'), 2, 'split node2', /would fence node1/],
   ] as const)

@@ -86,9 +86,9 @@ t.test('a plan for another time follows the rules, and has no id', async (t) => 
     }
   };
   writeFileSync(`${directory}/db.crm`, 'primitive db ocf:pacemaker:Dummy\n');
-  await check(`configure apply ${directory}/db.crm db --plan`);
+  await check(`configure apply ${directory}/db.crm db --plan --end-operations`);
   await run('cib new draft');
-  await check(`configure apply ${directory}/db.crm db --plan`);
+  await check(`configure apply ${directory}/db.crm db --plan --end-operations`);
   await run('configure', 'set db.meta.target-role Started');
   await check('plan');
   await run('commit');

@@ -35,6 +35,11 @@ export class AwaitedChange {
     };
   }
 
+  /** Its subscription would keep the process running. */
+  close(): void {
+    this.log?.close();
+  }
+
   /**
    * Reports an error unless the change has worked.
    * @param goals the command reports these itself
@@ -45,8 +50,7 @@ export class AwaitedChange {
     const waiter = { ...context.world, timeoutMs, isRestricted: () => isPartial(log.client, context.env) };
     const outcome = await Follower.of(log, { ...this.written, goals }, waiter, [])
       .then((follower) => verdictAt(follower, cluster))
-      .catch(ignoreCibError)
-      .finally(log.close);
+      .catch(ignoreCibError);
     if (outcome && !isSuccess(outcome)) context.reports.error(verdictLines(outcome).join('\n'));
   }
 }

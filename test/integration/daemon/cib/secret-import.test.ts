@@ -48,7 +48,7 @@ t.test('files that differ wait for the operator', { timeout: 0 }, async (t) => {
   // Neither 0.8.0 nor Pacemaker records what it has started.
   await start('node1', `rm -r ${SECRETS}/db $METRONOME_DIR/run/started;`);
   forget();
-  t.match(await sh('crm -w maintenance off'), { status: 3, output: /probe of db .*secrets unavailable/ });
+  t.match(await sh('crm --follow maintenance off'), { status: 0, output: /db was found failed .*secrets unavailable/ });
   await must('crm_resource --wait');
   t.match(
     actions(),

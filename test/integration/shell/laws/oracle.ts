@@ -37,6 +37,7 @@ export function meaningOf(cib: Element): Record<string, string> {
       .map(([name, value]) => `${name}=${JSON.stringify(name.endsWith('role') ? modernRole(value) : value)}`);
     const children = element
       .elements()
+      .filter((child) => child.name !== 'operations' || child.flat.length + child.children.length > 0)
       .sort((a, b) => a.name.localeCompare(b.name))
       .map((child) => (isObject(child) ? keyOf(child) : describe(child)));
     if (element.name === 'fencing-topology') children.sort();
