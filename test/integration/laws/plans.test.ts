@@ -80,7 +80,7 @@ async function byFrontEnd(cib: string): Promise<Record<string, Seen>> {
   const { plan: web } = await review(documentClient(parseXml(BASE), 0), draft, { now: () => NOW.getTime() });
   const cluster = await open({ file, env: { ...env, CIB_file: undefined } });
   const transaction = await cluster.transaction();
-  await transaction.apply(cib);
+  await transaction.apply(cib, { endOperations: true });
   const library = await transaction.plan({ force: true }).finally(() => cluster.close());
   // `apply` leaves out an edit that only spells a default, and by the real clock a lifetime has ended.
   const isSameForLibrary = library.changes.length > 0 && !/<date_expression id="cli-/.test(cib);
