@@ -14,17 +14,11 @@ interface KnownFailure {
   readonly row: string;
 }
 
-const KNOWN_FAILURES: readonly KnownFailure[] = [
-  {
-    test: 'simulator/stack',
-    seed: 1340105420,
-    failure: /b is still down, but is not tied to the notify of db/,
-    row: 'its stopped members wait too',
-  },
-];
+const KNOWN_FAILURES: readonly KnownFailure[] = [];
 
 const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'limits-reference.md'), 'utf8');
 const openFaults = page.split(/^## /m).find((section) => section.startsWith('Open faults')) ?? '';
+t.not(openFaults, '', 'the manual has a section for them');
 
 for (const { test, seed, failure, row } of KNOWN_FAILURES)
   t.test(`SEED=${seed} of ${test}`, async (t) => {
