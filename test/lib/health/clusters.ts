@@ -383,6 +383,10 @@ export const BROKEN: Broken = {
     { notices: '<dropped_change id="d" revision="0.2.0" node="a" scope="configuration"/>' },
     'change-dropped',
   ],
+  'provisional changes': [
+    { notices: '<provisional_changes id="p" absent="n2" until="return"/>' },
+    'changes-provisional',
+  ],
   'a failed rollback': [{ notices: '<failed_rollback id="f" revision="0.2.0"/>' }, 'rollback-failed'],
   'a failed drill': [{ facts: { drill: [{ resource: 'web', verdict: 'failed', reason: 'no file' }] } }, 'drill-failed'],
   'a missing mount point': [
