@@ -363,7 +363,10 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     await headline(/^Maintenance mode/);
     await page.getByRole('link', { name: 'Health' }).click();
     await page.getByRole('listitem').filter({ hasText: 'maintenance-mode=false' }).getByRole('button').first().click();
-    await apply();
+    await page.getByRole('button', { name: 'Apply' }).waitFor();
+    t.notMatch(await dialog.innerText(), 'refresh', 'the cluster probes by itself');
+    await press('Apply');
+    await page.getByText('The probes found no change.').waitFor();
     await settle();
     t.match(await must('crm configure get_property maintenance-mode'), 'false');
   });

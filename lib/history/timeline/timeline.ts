@@ -77,8 +77,16 @@ export function updateState(state: Map<string, boolean>, event: EventRecord): bo
   return true;
 }
 
-/** Only a fencing's delegate records `took`, and older builds record neither its device nor its output. */
-const UNSHARED_FIELDS: ReadonlySet<string> = new Set(['time', 'node', 'program', 'took', 'device', 'output']);
+/** Only a fencing's delegate records its times, and older builds record neither its device nor its output. */
+const UNSHARED_FIELDS: ReadonlySet<string> = new Set([
+  'time',
+  'node',
+  'program',
+  'took',
+  'agentTook',
+  'device',
+  'output',
+]);
 
 export const mergeKey = (event: EventRecord): string =>
   JSON.stringify(event, (name, value) => (UNSHARED_FIELDS.has(name) ? undefined : value));

@@ -72,6 +72,9 @@ const MADE = new Set([
   'recipient',
 ]);
 
+const unlessEmpty = (child: Element) =>
+  child.name === 'operations' && child.flat.length + child.children.length === 0 ? undefined : child;
+
 t.test(
   'what show prints makes the same configuration of an empty one',
   { skip: samples.length === 0 && NEEDS_CASES },
@@ -96,7 +99,7 @@ t.test(
         const lost = before.filter(({ kind, id, element }) => {
           const found = after.get(`${kind.name} ${id}`);
           const bare = (one: Element) => withoutMadeIds(one, referred);
-          return !found || !sameMeaning(bare(element), bare(found), (child) => child);
+          return !found || !sameMeaning(bare(element), bare(found), unlessEmpty);
         });
         t.same(
           lost.map(({ id }) => id),
