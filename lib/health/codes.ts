@@ -59,6 +59,8 @@ export const CODES = {
   'resource-down': ['takeover', 'warning'],
   'replica-ready': ['takeover', 'ok'],
   'replica-not-ready': ['takeover', 'warning'],
+  'replica-warning': ['takeover', 'warning'],
+  'replica-slots-lost': ['takeover', 'warning'],
   'no-failover': ['takeover', 'warning'],
 
   'version-differs': ['configuration', 'warning'],

@@ -14,6 +14,7 @@ import { absentMembers, attributeOf, obstacle } from './nodes.js';
 import { simulateTurn } from './plan.js';
 import type { FormerState } from './record.js';
 import { bansOn, missingBans } from './replicas/bans.js';
+import { commitProblem } from './replicas/commits.js';
 import { isPrimaryOn, NOT_PROBED, type Readiness, replicatedServices, unready } from './replicas/readiness.js';
 import { baselineOf, isDisabled, missingInstances, outages, scoreDelayMs, servicesOf, shortfalls } from './services.js';
 
@@ -218,14 +219,12 @@ function check(view: View): Decision {
 }
 
 /**
- * Waits until all replicas are ready to take over from this node, since the cluster may promote any of them. Undefined
- * once they are ready.
+ * Waits until all replicas are ready to take over from this node, since the cluster may promote any of them, and until
+ * commits can do without it. Undefined once they are ready.
  */
 function awaitSuccessors({ cluster, node, readiness }: View): Decision | undefined {
-  const problem = unready(
-    replicatedServices(cluster).filter((each) => isPrimaryOn(each, node.name)),
-    readiness,
-  );
+  const due = replicatedServices(cluster).filter((each) => isPrimaryOn(each, node.name));
+  const problem = unready(due, readiness) ?? commitProblem(cluster, node.name, readiness.commands);
   return problem ? wait(`the replicas: ${problem}`) : undefined;
 }
 

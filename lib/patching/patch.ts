@@ -15,8 +15,9 @@ import { ClusterAccess } from './cluster.js';
 import { checkHost, runsInLab } from './host.js';
 import { JOB_DIRECTORY } from './jobs.js';
 import { addressOf, exemption, obstacle, onlineMembers } from './nodes.js';
-import { planOrder, planText } from './plan.js';
+import { planOrder, planText, slotWarnings } from './plan.js';
 import { digestOf, newRecord, type Patch, type PatchRecord, readRecord, resumed } from './record.js';
+import { commitProblem } from './replicas/commits.js';
 import { checkReplicas } from './replicas/probe.js';
 import { type Run, turnStep } from './turn.js';
 
@@ -138,9 +139,10 @@ async function prepare(
   const { essential } = await access.votes(cluster);
   for (const node of targets.filter(({ name }) => record.pending.includes(name)))
     refuse(node.name, hasJoined(node) ? obstacle(cluster, node, essential) : 'it is offline');
+  for (const name of record.pending) refuse(name, commitProblem(cluster, name, ready));
   const turns = planOrder(cluster, record.pending, ownNode);
   for (const turn of turns) refuse(turn.node, turn.obstacle);
-  for (const line of [steps, ...planText(turns)]) note(line);
+  for (const line of [steps, ...planText(turns), ...slotWarnings(cluster, record.pending)]) note(line);
   return { ...record, pending: turns.map(({ node }) => node) };
 }
 

@@ -5,6 +5,8 @@ import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { blockageOf } from '../prediction/engine/effects.js';
 import { baseline, type Prediction, predict } from '../prediction/engine/predict.js';
 import { infrastructureOf } from '../prediction/infrastructure.js';
+import { lostSlotsText, replicationsOf } from '../services/replicas.js';
+import { blockedCommits } from './replicas/commits.js';
 import { baselineOf, outages, servicesOf, servingOf } from './services.js';
 
 /** Enough to try every order of four nodes. */
@@ -29,6 +31,8 @@ export interface Interruption {
 export interface PlannedTurn {
   readonly node: string;
   readonly interruptions: readonly Interruption[];
+  /** The services whose commits wait for a standby during the turn, if the replicas stay as they are. */
+  readonly blocked?: readonly string[];
   /** Why the other nodes cannot take over its resources. */
   readonly obstacle: string | undefined;
 }
@@ -54,7 +58,7 @@ export function planOrder(cluster: Cluster, nodes: readonly string[], driver?: s
     }
   };
   search(baseline(cluster, infrastructureOf(cluster)), nodes, [], 0);
-  return best?.turns ?? [];
+  return (best?.turns ?? []).map((turn) => ({ ...turn, blocked: blockedCommits(cluster, turn.node) }));
 }
 
 function leastBusyFirst(cluster: Cluster, nodes: readonly string[], driver: string | undefined): string[] {
@@ -113,11 +117,17 @@ function interruptionsOf(start: Prediction, prediction: Prediction, isOnReturn: 
 }
 
 export function planText(turns: readonly PlannedTurn[]): string[] {
-  return turns.flatMap(({ node, interruptions }, index) => [
-    `${index + 1}. ${node}${interruptions.length === 0 ? ': no interruption' : ''}`,
+  return turns.flatMap(({ node, interruptions, blocked = [] }, index) => [
+    `${index + 1}. ${node}${interruptions.length + blocked.length === 0 ? ': no interruption' : ''}`,
+    ...blocked.map((service) => `   commits of ${service} wait until ${node} returns`),
     ...interruptions.map((each) => `   ${interruptionText(each)}${each.isOnReturn ? `, when ${node} returns` : ''}`),
   ]);
 }
+
+export const slotWarnings = (cluster: Cluster, nodes: readonly string[]): string[] =>
+  replicationsOf(cluster.resources).flatMap(({ id, primary, logicalSlots }) =>
+    logicalSlots && nodes.includes(primary) ? `Warning: the switchover of ${id} ${lostSlotsText(logicalSlots)}` : [],
+  );
 
 function interruptionText({ service, isPromotion, from, to }: Interruption): string {
   const source = from.join(', ');

@@ -25,7 +25,11 @@ function formatLag(bytes: number): string {
   return mib < 1024 ? `under ${mib} MiB` : `under ${mib / 1024} GiB`;
 }
 
+const ADVICE = ['warning', 'requiredStandbys', 'logicalSlots', 'settings'] as const;
+
 export class Bulletin {
+  /** Published with each standing. */
+  advice: { readonly [Name in (typeof ADVICE)[number]]?: string | undefined } = {};
   private readonly names: ReturnType<typeof replicaAttributes>;
   private readonly published = new Map<string, string | undefined>();
   private repeatedAt = 0;
@@ -57,6 +61,12 @@ export class Bulletin {
     });
   }
 
+  async settingsOn(node: string): Promise<Record<string, string> | undefined> {
+    const [found] = await this.values(this.names.settings, node);
+    const settings = tryParseJson(found?.value ?? '');
+    return isJsonObject(settings) ? (settings as Record<string, string>) : undefined;
+  }
+
   /** Reads an operator's request, and deletes it. */
   async take(request: 'acceptLoss' | 'copyAgain'): Promise<string | undefined> {
     const name = this.names[request];
@@ -81,14 +91,19 @@ export class Bulletin {
       [names.state, standing?.state],
       [names.lag, keepsLag ? oldLag : lag],
       [names.reason, standing?.reason?.replaceAll(/\p{Cc}+/gu, ' ').slice(0, MAX_REASON_LENGTH)],
+      ...ADVICE.map((key): [string, string | undefined] => [
+        names[key],
+        standing && this.advice[key]?.replaceAll(/\p{Cc}+/gu, ' '),
+      ]),
     ];
     if (now > this.repeatedAt + REPEAT_INTERVAL_MS) {
       this.published.clear();
       this.repeatedAt = now;
     }
     const changed = values.filter(([name, value]) => !this.published.has(name) || this.published.get(name) !== value);
+    const isPrivate = (name: string): boolean => name === names.report || name === names.settings;
     const updates = changed.map(
-      ([name, value]): AttributeUpdate => ({ name, value, ...(name === names.report && { private: true }) }),
+      ([name, value]): AttributeUpdate => ({ name, value, ...(isPrivate(name) && { private: true }) }),
     );
     if (updates.length > 0) await this.attributes.update(updates);
     for (const [name, value] of changed) this.published.set(name, value);

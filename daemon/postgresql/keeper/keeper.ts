@@ -10,6 +10,7 @@ import { type Orders, type RunFiles, type Status, sinceBoot } from '../run-files
 import { putStandbySignal } from '../server/launch.js';
 import { ServerLog } from '../server/log.js';
 import { findPostmaster, identify, isAlive } from '../server/processes.js';
+import { Advisor } from './advisor.js';
 import { type Bulletin, clusterNodes, isManaged } from './cluster.js';
 import { Disk } from './disk.js';
 import type { Workplace } from './repair.js';
@@ -31,6 +32,7 @@ const failedStanding = (reason: string): Standing => ({ state: 'failed', score: 
 
 export class Keeper {
   private status: Status;
+  private readonly advisor: Advisor;
   private readonly disk: Disk;
   private readonly log: ServerLog;
   private readonly watch: Watch;
@@ -52,6 +54,7 @@ export class Keeper {
   ) {
     const { layout, user } = orders.settings;
     this.status = files.status(orders.run) ?? { run: orders.run, at: 0 };
+    this.advisor = new Advisor(bulletin);
     this.disk = new Disk(layout);
     this.log = new ServerLog(layout);
     this.watch = new Watch(files, user);
@@ -242,6 +245,7 @@ export class Keeper {
     // A primary that is too busy to answer is still the primary.
     const office = view.server.kind === 'silent' && hasWon(view) ? this.last?.report.office : fresh.office;
     const report = { ...fresh, office: failure === undefined ? office : undefined };
+    await this.advisor.publish(view, this.orders.settings);
     await this.bulletin.publish(report, standing);
     if (standing.state !== this.last?.standing.state || standing.reason !== this.last.standing.reason)
       this.log.write([standing.state, standing.reason ?? []].flat().join(': '));

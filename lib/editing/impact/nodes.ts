@@ -17,6 +17,7 @@ import { infrastructureOf } from '../../prediction/infrastructure.js';
 import { withGroups } from './fold.js';
 import { type Effect, type Impact, MAX_NAMED_SERVICES } from './impact.js';
 import { nameIn, netEffects, type Operations, temporaryEffects } from './net.js';
+import { replicationNotices } from './replicas.js';
 import { byService, lastingOutages } from './services.js';
 import { effectsOf, isInterruption, withCause } from './summary.js';
 
@@ -77,6 +78,7 @@ export function predictOnNodes(present: Cluster, command: NodeCommand, votes: Qu
     ...ofQuorum,
     ...(command.kind === 'stop' && !isTotal ? targets.flatMap((node) => lockNotices(away.cluster, node)) : []),
     ...abandonedNotices(abandoned, command),
+    ...replicationNotices(effects, present),
   ];
   const impact = {
     effects,

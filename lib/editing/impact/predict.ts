@@ -25,6 +25,7 @@ import type { Effect, ExposureFinder, Impact } from './impact.js';
 import { DOUBTS, type Doubt, VALID_UNTIL } from './impact.js';
 import { maintenanceNotices } from './maintenance.js';
 import { interruptionsUntilProbed } from './probes.js';
+import { replicationNotices } from './replicas.js';
 import { byService, lastingOutages } from './services.js';
 import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
 import { type Outlook, outlookOf } from './timers.js';
@@ -100,7 +101,7 @@ async function predictActions(
   const awaited = awaitedBy(impact.effects, { before, hold: hold?.cluster, after }, installed !== undefined);
   const effects = byService(impact.effects, after, scheduled, renamed);
   const outages = lastingOutages(effects, after);
-  const notices = maintenanceNotices(base, after, before);
+  const notices = [...maintenanceNotices(base, after, before), ...replicationNotices(effects, scheduled ?? after)];
   const timers = [after, scheduled].flatMap((cluster) => (cluster && nextTimer(cluster)) || []);
   const whole: Impact = {
     ...impact,

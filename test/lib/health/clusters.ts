@@ -515,6 +515,14 @@ export const BROKEN: Broken = {
   'a masked unit': [unit('masked'), 'agent-missing'],
   'a unit enabled at boot': [unit('enabled'), 'unit-enabled'],
   'a replica that waits': [REPLICA, 'replica-not-ready'],
+  'a replica with a warning': [
+    { ...REPLICA, transient: { n1: { 'web-state': 'streaming', 'web-warning': 'settings await a restart: port' } } },
+    'replica-warning',
+  ],
+  'a primary with logical slots': [
+    { ...REPLICA, transient: { n1: { 'web-state': 'primary', 'web-logical-slots': 'audit' } } },
+    'replica-slots-lost',
+  ],
   'a probe that misses software': [{ probe: 5 }, 'software-missing'],
   'a service whose recovery is pending': [{ probe: 1, active: {} }, 'resource-down', 'resource-failed'],
   'a service that a probe finds on a second node': [{ probe: 0 }, 'resource-multi-active'],

@@ -1,0 +1,49 @@
+/** Asks a server for the facts behind the operator's warnings. No decision rests on them. */
+import type { Postmaster } from './processes.js';
+import type { Session } from './session.js';
+
+const QUERY_TIMEOUT_MS = 2000;
+
+/** These name the node or its role, or have a default that depends on its disk. */
+const OWN_SETTINGS = [
+  'cluster_name',
+  'listen_addresses',
+  'max_slot_wal_keep_size',
+  'port',
+  'primary_conninfo',
+  'primary_slot_name',
+  'restore_command',
+  'stats_temp_directory',
+  'synchronous_standby_names',
+  'wal_keep_size',
+];
+
+/** A value can contain a password, so only its digest leaves the server. A restart changes no fixed setting. */
+const QUERY = `SELECT
+  (SELECT coalesce(json_object_agg(name, left(encode(sha256(textsend(setting)), 'hex'), 8) ORDER BY name), '{}')
+    FROM pg_settings WHERE source IN ('configuration file', 'command line') AND setting IS DISTINCT FROM boot_val
+      AND category <> 'File Locations' AND category NOT LIKE '%Recovery Target' AND name <> ALL ($1)) AS settings,
+  ARRAY(SELECT name FROM pg_settings WHERE pending_restart AND source <> 'command line' ORDER BY 1) AS "pendingRestart",
+  ARRAY(SELECT slot_name::text FROM pg_replication_slots slot
+    WHERE slot_type = 'logical' AND NOT temporary
+      AND NOT (pg_is_in_recovery() AND (active OR to_jsonb(slot) @> '{"synced": true}')) ORDER BY 1) AS "logicalSlots",
+  (SELECT json_build_object('file', left(name, -6), 'seconds', extract(epoch FROM now() - modification),
+      'hasFailed', left(name, -6) = (SELECT last_failed_wal FROM pg_stat_archiver))
+    FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'
+      AND current_setting('archive_mode') IN ('always', CASE WHEN NOT pg_is_in_recovery() THEN 'on' END)
+    ORDER BY name NOT LIKE '%.history.ready', name LIMIT 1) AS unarchived`;
+
+export interface Inspection {
+  /** The digests of the values that are not PostgreSQL's defaults. */
+  readonly settings: Readonly<Record<string, string>>;
+  readonly pendingRestart: readonly string[];
+  /** On a standby, only those that nothing uses. */
+  readonly logicalSlots: readonly string[];
+  /** The file that the archiver takes next. */
+  readonly unarchived: { readonly file: string; readonly seconds: number; readonly hasFailed: boolean | null } | null;
+}
+
+/** @throws if the server does not answer */
+export async function inspect(session: Session, postmaster: Postmaster): Promise<Inspection> {
+  return (await session.query<Inspection>(postmaster, QUERY_TIMEOUT_MS, QUERY, [OWN_SETTINGS]))[0] as Inspection;
+}
