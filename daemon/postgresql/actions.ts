@@ -1,5 +1,6 @@
 /** The OCF actions. They give orders to the keeper and read its status, except that they stop the server themselves. */
 import { randomUUID } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { CibError } from '../../cib/result/error.js';
 import { connectAttributes } from '../../lib/clients/attributes/live.js';
 import { type Account, systemAccounts } from '../../lib/os/accounts.js';
@@ -7,8 +8,9 @@ import type { Environment } from '../../lib/os/environment.js';
 import { readIfReadable } from '../../lib/os/fs/read.js';
 import { withTimeout } from '../../lib/os/time/timeout.js';
 import type { Report } from './core/view.js';
-import { layoutProblem, tablespaceProblem } from './layout.js';
+import { homeOf, layoutProblem, tablespaceProblem } from './layout.js';
 import { nodeOf, parameter, parameterProblem, policyOf, resourceOf, settingsOf } from './parameters.js';
+import { recordDirectory, takenDirectories } from './residence.js';
 import { type Orders, type RunFiles, type Settings, type Status, sinceBoot } from './run-files.js';
 import { isAlive, serverProcesses, stopServer, waitUntil } from './server/processes.js';
 import { becomeUser, endKeeper, PROGRAM, replaceKeeper } from './supervise.js';
@@ -53,6 +55,13 @@ export class Actions {
     }
   }
 
+  /** Whether a server on that directory is this resource's to stop. */
+  private owns({ resource, layout }: Settings): boolean {
+    if (this.files.orders()) return true;
+    if (takenDirectories(this.env, resource).has(layout.datadir)) return false;
+    return parameter(this.env, 'datadir') !== undefined || existsSync(homeOf(layout));
+  }
+
   private problem(): ActionResult | undefined {
     const invalid = parameterProblem(this.env);
     if (invalid) return failed(invalid, OCF.notConfigured);
@@ -83,6 +92,7 @@ export class Actions {
     const account = systemAccounts().byName(settings.user) as Account;
     if (password !== undefined && !parameterProblem(this.env)) this.files.setPassword(password, account);
     this.files.order({ ...orders, settings });
+    recordDirectory(this.env, settings.resource, settings.layout);
   }
 
   /** Waits for a status. It replaces a keeper that has died or hangs, which leaves the server running. */
@@ -117,7 +127,10 @@ export class Actions {
     const problem = this.problem();
     if (problem) return problem;
     const settings = settingsOf(this.env);
-    if (serverProcesses(settings.layout.datadir).length > 0) return failed(OUTSIDE);
+    const { datadir } = settings.layout;
+    const other = takenDirectories(this.env, settings.resource).get(datadir);
+    if (other !== undefined) return failed(`The resource ${other} uses ${datadir}: set another datadir`);
+    if (serverProcesses(datadir).length > 0) return failed(OUTSIDE);
     this.files.create(systemAccounts().byName(settings.user) as Account);
     return this.begin(settings);
   }
@@ -133,15 +146,20 @@ export class Actions {
 
   async stop(): Promise<ActionResult> {
     const settings = this.installed();
-    const problem = settings && (await this.halt(settings));
+    const isOwn = settings !== undefined && this.owns(settings);
+    const problem = isOwn && (await this.halt(settings));
     if (problem) return failed(problem);
     this.files.clear();
-    await this.announceStop(settings);
+    await this.announceStop(settings, isOwn);
     return SUCCESS;
   }
 
-  /** Tells the others whether this node has data. The process is unprivileged afterwards. */
-  private async announceStop(settings: Settings | undefined): Promise<void> {
+  /**
+   * Tells the others whether this node has data. The process is unprivileged afterwards.
+   * @param releases whether the server has just been stopped, and the data is left to the operator
+   */
+  private async announceStop(settings: Settings | undefined, releases = false): Promise<void> {
+    if (settings && this.owns(settings)) recordDirectory(this.env, settings.resource, settings.layout);
     const announce = async (): Promise<void> => {
       const { Bulletin } = await import('./keeper/cluster.js');
       const { Disk } = await import('./keeper/disk.js');
@@ -154,7 +172,9 @@ export class Actions {
       let report: Report | undefined;
       try {
         const ledger = disk.ledger();
-        report = { node, database: ledger?.database ?? disk.data(ledger)?.database, promised: ledger?.promised };
+        const database = ledger?.database ?? disk.data(ledger)?.database;
+        report = { node, database, promised: ledger?.promised, wasFounded: settings.wasFounded };
+        if (releases) await disk.release();
       } finally {
         // If the disk has failed, the keeper's last report and score must still go.
         await bulletin.publish(report);
@@ -168,7 +188,8 @@ export class Actions {
     const orders = this.files.orders();
     if (!orders) {
       const settings = this.installed();
-      if (settings && serverProcesses(settings.layout.datadir).length > 0) return failed(OUTSIDE);
+      if (settings && this.owns(settings) && serverProcesses(settings.layout.datadir).length > 0)
+        return failed(OUTSIDE);
       await this.announceStop(settings);
       return { exit: OCF.notRunning };
     }

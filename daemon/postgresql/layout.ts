@@ -14,6 +14,8 @@ export interface Layout {
 /** The agent's directory: it has the ledger, a copy in progress, and whatever was set aside. */
 export const homeOf = ({ datadir }: Pick<Layout, 'datadir'>): string => `${datadir}.metronome`;
 
+export const ledgerOf = (layout: Pick<Layout, 'datadir'>): string => join(homeOf(layout), 'ledger.json');
+
 interface Cluster {
   readonly datadir: string;
   readonly config?: string;
@@ -69,13 +71,20 @@ function findPrograms(root: string, { datadir, version }: Cluster): string | und
     .find((directory) => existsSync(join(directory, 'postgres')));
 }
 
-/** @throws CibError */
-export function findLayout(given: { readonly [Name in keyof Layout]?: string | undefined }, root = '/'): Layout {
+/**
+ * @param isTaken whether another resource uses a directory
+ * @throws CibError
+ */
+export function findLayout(
+  given: { readonly [Name in keyof Layout]?: string | undefined },
+  root = '/',
+  isTaken: (datadir: string) => boolean = () => false,
+): Layout {
   const clusters = [...debianClusters(root), ...rhelClusters(root)];
   const wanted = given.datadir === undefined ? undefined : resolved(given.datadir);
   const cluster =
     wanted === undefined
-      ? onlyCluster(clusters)
+      ? onlyCluster(clusters.filter(({ datadir }) => !isTaken(datadir)))
       : (clusters.find(({ datadir }) => datadir === wanted) ?? { datadir: wanted });
   const { datadir } = cluster;
   return {
@@ -85,7 +94,7 @@ export function findLayout(given: { readonly [Name in keyof Layout]?: string | u
   };
 }
 
-const PROGRAMS = ['postgres', 'psql', 'pg_basebackup', 'pg_controldata', 'pg_rewind', 'pg_waldump'];
+const PROGRAMS = ['postgres', 'psql', 'pg_basebackup', 'pg_controldata', 'pg_ctl', 'pg_rewind'];
 
 /** Why the agent cannot run a server with this layout. */
 export function layoutProblem({ datadir, bindir }: Layout): string | undefined {

@@ -1,8 +1,8 @@
 /** `metronome-postgresql ACTION`: the agent `ocf:metronome:PostgreSQL`. See docs/design/postgresql.md. */
-import { join } from 'node:path';
 import { writeAll } from '../../lib/os/stdio.js';
 import { type ActionResult, Actions } from './actions.js';
 import { resourceOf } from './parameters.js';
+import { runFilesOf } from './residence.js';
 import { RunFiles } from './run-files.js';
 import { PROGRAM, runKeeper } from './supervise.js';
 
@@ -35,7 +35,7 @@ export async function runPostgresql([name = '', directory]: readonly string[]): 
     );
     return isHelp ? 0 : OCF_UNIMPLEMENTED;
   }
-  const files = new RunFiles(join(env['HA_RSCTMP'] ?? '/run/resource-agents', `PostgreSQL-${resourceOf(env)}`));
+  const files = runFilesOf(env, resourceOf(env));
   const { exit, reason } = await Promise.resolve(action(new Actions(files, env))).catch(
     ({ message }: Error): ActionResult => ({ exit: OCF_ERROR, reason: message }),
   );

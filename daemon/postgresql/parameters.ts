@@ -1,10 +1,12 @@
 /** Reads the settings from an action's environment. */
+import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import type { Environment } from '../../lib/os/environment.js';
 import type { Policy } from './core/view.js';
-import { findLayout } from './layout.js';
+import { findLayout, ledgerOf } from './layout.js';
+import { recordedDirectory, takenDirectories } from './residence.js';
 import type { Settings } from './run-files.js';
 
 export const parameter = (env: Environment, name: string): string | undefined => env[`OCF_RESKEY_${name}`] || undefined;
@@ -22,12 +24,20 @@ export const policyOf = (env: Environment): Policy => ({
 /** @throws CibError if there is no installation, or several */
 export function settingsOf(env: Environment): Settings {
   const given = (name: string): string | undefined => parameter(env, name);
+  const recorded = recordedDirectory(env, resourceOf(env));
+  const kept =
+    recorded !== undefined && existsSync(ledgerOf({ datadir: recorded })) && existsSync(recorded)
+      ? recorded
+      : undefined;
+  const paths = { datadir: given('datadir') ?? kept, bindir: given('bindir'), config: given('config') };
+  const taken = takenDirectories(env, resourceOf(env));
   return {
     resource: resourceOf(env),
     node: nodeOf(env),
     host: given('host') ?? nodeOf(env),
     user: given('user') ?? 'postgres',
-    layout: findLayout({ datadir: given('datadir'), bindir: given('bindir'), config: given('config') }),
+    layout: findLayout(paths, '/', (datadir) => taken.has(datadir)),
+    wasFounded: recorded !== undefined,
     policy: policyOf(env),
   };
 }

@@ -21,6 +21,8 @@ export interface Settings {
   readonly user: string;
   readonly layout: Layout;
   readonly policy: Policy;
+  /** The node has had a ledger for this resource, in any directory. */
+  readonly wasFounded?: boolean | undefined;
 }
 
 /** What the cluster wants. The resource is started while this exists. */
@@ -32,7 +34,6 @@ export interface Orders {
   readonly attempt?: { readonly id: string; readonly deadline: number } | undefined;
 }
 
-/** A process id with its start time, which tells a reused id. */
 /** What the keeper has seen. A keeper that replaces it continues from here. */
 export interface Status {
   readonly run: string;

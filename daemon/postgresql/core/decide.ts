@@ -1,7 +1,7 @@
 /** A keeper's next step, the settings of its server, and its report. */
-import { answer, campaign, highestPromise } from './election.js';
+import { answer, campaign, highestPromise, isResting } from './election.js';
 import { follow, retract } from './follow.js';
-import { found, isInitialPrimary } from './founding.js';
+import { found } from './founding.js';
 import { changeMembers, countIn, standbysNeeded } from './membership.js';
 import type { Step } from './step.js';
 import { isSameTerm, type Term } from './terms.js';
@@ -9,60 +9,74 @@ import {
   type Address,
   databaseOf,
   hasWon,
+  isFollowing,
   isIntact,
+  type Ledger,
   lastTerm,
   type Office,
   positionOf,
   primaryOf,
   type Report,
-  relatives,
+  replayOf,
   sourceOf,
   type View,
 } from './view.js';
 
 export function decide(view: View): Step | undefined {
-  const { ledger, server } = view;
-  if (ledger && hasWon(view)) {
-    if (failureOf(view) !== undefined) return undefined;
-    if (server.kind === 'primary') return changeMembers(view, ledger, server);
-    // A sealed server has also loaded the list that its commits must wait for.
-    return server.kind === 'standby' && server.isSealed ? { kind: 'promote' } : undefined;
-  }
+  const { ledger, server, wal } = view;
+  if (ledger && hasWon(view)) return failureOf(view) === undefined ? asWinner(view, ledger) : undefined;
   if (server.kind === 'primary') return { kind: 'halt' };
-  if (ledger?.repair === 'recovering' && server.kind === 'standby')
+  if (ledger?.repair === 'recovering' && isIntact(view) && (server.kind === 'standby' || wal.end !== undefined))
     return { kind: 'store', ledger: { ...ledger, repair: undefined } };
   const primary = primaryOf(view);
-  const step = primary?.database ? follow(view, primary.database, primary.office) : withoutPrimary(view);
+  const step = found(view) ?? (primary?.database ? follow(view, primary.database, primary) : withoutPrimary(view));
   if (step) return step;
-  if (server.kind === 'standby' && server.needsRestart) return { kind: 'halt' };
-  return server.kind === 'stopped' && isWorthStarting(view) ? { kind: 'launch' } : undefined;
+  const replay = replayOf(view);
+  if (replay?.needsRestart || (replay?.isHeld && !isFollowing(view))) return { kind: 'halt' };
+  // Data that the ledger does not describe is left untouched.
+  return server.kind === 'stopped' && isIntact(view) && !isResting(view) ? { kind: 'launch' } : undefined;
+}
+
+function asWinner(view: View, ledger: Ledger): Step | undefined {
+  const { server } = view;
+  switch (server.kind) {
+    case 'stopped':
+      return { kind: 'resume' };
+    case 'standby':
+      return server.isConfigured ? { kind: 'promote' } : undefined;
+    case 'silent':
+      // Without a session, its list is unknown. But no standby's file lets a commit pass.
+      return ledger.opening && server.isReplayed ? { kind: 'promote' } : undefined;
+    case 'primary':
+      if (!ledger.opening) return changeMembers(view, ledger, server);
+      return server.isConfigured ? { kind: 'store', ledger: { ...ledger, opening: undefined } } : undefined;
+    default:
+      return undefined;
+  }
 }
 
 function withoutPrimary(view: View): Step | undefined {
   const { ledger, server, attempt } = view;
-  const founding = found(view);
-  if (founding || !ledger || !isIntact(view)) return founding;
+  if (!ledger || !isIntact(view)) return undefined;
   const position = positionOf(view);
   if (position && (ledger.lineage.at(-1)?.begin ?? 0) >= position.lsn) {
-    const isCutOff = server.kind === 'standby' && !server.isStreaming;
-    return isCutOff ? retract(view, ledger, position) : answer(view, ledger);
+    const isStreaming = server.kind === 'standby' && server.isStreaming;
+    return isStreaming ? answer(view, ledger) : retract(view, ledger, position);
   }
   return attempt ? campaign(view, ledger, attempt.id) : answer(view, ledger);
 }
 
-/** An unrelated database, such as the empty one of a package, is left untouched. */
-function isWorthStarting(view: View): boolean {
-  const { ledger, data } = view;
-  if (!data) return false;
-  if (ledger) return data.database === ledger.database && !(data.isStamped && ledger.repair === 'damaged');
-  return isInitialPrimary(view) || relatives(view).length > 0;
-}
+/** Whether the node's server has become the primary, and accepts writes. */
+export const isOpen = (view: View): boolean => hasWon(view) && view.server.kind === 'primary' && !view.ledger?.opening;
 
 /** Why the winner of an election must be demoted. */
 export function failureOf(view: View): string | undefined {
+  const { server, ledger, data } = view;
   if (!hasWon(view)) return undefined;
-  if (view.server.kind === 'stopped') return 'the server has exited';
-  if (view.server.kind === 'frozen') return 'the server is frozen';
+  if (server.kind === 'stopped' && !ledger?.opening?.resumes) return 'the server has exited';
+  if (server.kind === 'stopping') return 'the server is shutting down';
+  if (server.kind === 'frozen') return 'the server is frozen';
+  if (ledger?.opening && data && !isIntact(view)) return 'its new timeline does not begin at the end of its WAL';
   return isSameTerm(highestPromise(view), lastTerm(view.ledger))
     ? undefined
     : 'another node has begun a later election';
@@ -74,6 +88,8 @@ export interface Replication {
   readonly commits: { readonly count: number; readonly standbys: readonly string[] };
   /** On a primary, the nodes that get a slot. */
   readonly slots: { readonly term: Term; readonly nodes: readonly string[] } | undefined;
+  /** The server is becoming a primary, and is not open yet. */
+  readonly isReadOnly?: boolean;
 }
 
 export function replicationOf(view: View): Replication {
@@ -83,6 +99,8 @@ export function replicationOf(view: View): Replication {
   const list = ledger.commitList ?? [];
   const standbys = list.filter((each) => each !== node);
   const needed = Math.max(1, standbysNeeded(list));
+  if (ledger.opening)
+    return { source: undefined, commits: { count: needed, standbys }, slots: undefined, isReadOnly: true };
   const connected = countIn(standbys, server.kind === 'primary' ? server.senders.map((sender) => sender.node) : []);
   const count = view.policy.waitsForStandby ? needed : Math.min(needed, connected);
   // A node that runs no server reports no `received`, and would only retain WAL.
@@ -93,7 +111,7 @@ export function replicationOf(view: View): Replication {
 
 function officeOf(view: View, address: Address): Office | undefined {
   const { ledger, server } = view;
-  if (!ledger || server.kind !== 'primary' || !hasWon(view) || failureOf(view) !== undefined) return undefined;
+  if (!ledger || server.kind !== 'primary' || !isOpen(view) || failureOf(view) !== undefined) return undefined;
   const { promised: term, lineage, membership } = ledger;
   const { lsn, oldest, slots } = server;
   const isRewindable = server.checkpoint > (lineage.at(-1)?.begin ?? 0);
@@ -105,10 +123,12 @@ export function reportOf(view: View, address: Address): Report {
   return {
     node: view.node,
     database: databaseOf(view),
+    replaces: ledger?.replaces,
+    wasFounded: view.wasFounded,
     promised: ledger?.promised,
     membership: ledger?.membership,
     position: !ledger || isIntact(view) ? positionOf(view) : undefined,
-    isSealed: server.kind === 'standby' && server.isSealed,
+    isSealed: view.wal.isSealed && !hasWon(view),
     isCandidate: attempt !== undefined && ledger?.promised.id === attempt.id && !hasWon(view),
     received: server.kind === 'standby' ? server.received : 0,
     office: officeOf(view, address),

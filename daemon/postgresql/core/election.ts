@@ -10,6 +10,7 @@ import {
   primaryOf,
   type Report,
   relatives,
+  replayOf,
   type View,
 } from './view.js';
 
@@ -54,17 +55,30 @@ export function highestPromise(view: View): Term | undefined {
     .at(-1);
 }
 
+/** Whether a cleanly stopped primary stays stopped, because no other node has begun an election since. */
+export function isResting(view: View): boolean {
+  const { ledger, server, wal } = view;
+  const era = ledger?.lineage.at(-1);
+  if (!era || !ledger?.wasElected || server.kind !== 'stopped' || !wal.isShutDown || !isIntact(view)) return false;
+  // A term without a record must first be retracted.
+  if ((wal.end ?? 0) <= era.begin) return false;
+  return [era.term, ledger.restedThrough].some((term) => isSameTerm(term, highestPromise(view)));
+}
+
+/** Whether the server could become a primary at once. */
+export const isPromotable = (view: View): boolean => isResting(view) || replayOf(view)?.isReplayed === true;
+
 /** A candidate's next step. */
 export function campaign(view: View, ledger: Ledger, id: string): Step | undefined {
-  const { server } = view;
   const position = positionOf(view);
-  if (!position || server.kind !== 'standby') return undefined;
+  if (!position || !view.data || !isPromotable(view)) return undefined;
   const term = highestPromise(view) ?? ledger.promised;
   if (term.id !== id) {
     const promised = { epoch: term.epoch, number: term.number + 1, id };
-    return forecast(view)?.isWon ? { kind: 'store', ledger: { ...ledger, promised } } : undefined;
+    const restedThrough = isResting(view) ? promised : undefined;
+    return forecast(view)?.isWon ? { kind: 'store', ledger: { ...ledger, promised, restedThrough } } : undefined;
   }
-  if (!server.isSealed) return undefined;
+  if (!view.wal.isSealed) return undefined;
   const answers = relatives(view).filter(({ promised, isSealed }) => isSealed && isSameTerm(promised, term));
   const { isWon, membership } = tally(view.node, ledger, position, answers);
   if (!isWon) return undefined;
@@ -73,10 +87,12 @@ export function campaign(view: View, ledger: Ledger, id: string): Step | undefin
     kind: 'store',
     ledger: {
       database: ledger.database,
+      replaces: ledger.replaces,
       promised: term,
       lineage: [...ledger.lineage, { term, begin: position.lsn }].slice(-MAX_ERAS),
       membership: { term, serial: 0, lists },
       wasElected: true,
+      opening: { timeline: view.data.timeline, resumes: isResting(view) },
       commitList: lists.length === 1 ? lists[0] : undefined,
     },
   };

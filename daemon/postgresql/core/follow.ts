@@ -2,11 +2,27 @@
 import { compareMemberships } from './membership.js';
 import type { Step } from './step.js';
 import { compareTerms, endOfTerm, erasUpTo, type Position } from './terms.js';
-import { isFollowing, isIntact, type Ledger, lastTerm, type Office, positionOf, type View } from './view.js';
+import {
+  isFollowing,
+  isIntact,
+  type Ledger,
+  lastTerm,
+  type Office,
+  positionOf,
+  type Report,
+  replayOf,
+  type View,
+} from './view.js';
+
+type Leader = Report & { readonly office: Office };
 
 /** The ledger of a node whose WAL is a prefix of the primary's. */
-const ledgerUnder = (database: string, { term, lineage, membership, host, port }: Office): Ledger => ({
+const ledgerUnder = (
+  database: string,
+  { replaces, office: { term, lineage, membership, host, port } }: Leader,
+): Ledger => ({
   database,
+  replaces,
   promised: term,
   lineage,
   membership,
@@ -20,16 +36,21 @@ const canStream = ({ lineage, oldest }: Office, { term, lsn }: Position): boolea
 /** Removes the terms of which the node has no record. PostgreSQL would otherwise build on their timelines. */
 export function retract(view: View, ledger: Ledger, { lsn }: Position): Step | undefined {
   const lineage = erasUpTo(ledger.lineage, lsn);
-  if (lineage.length === ledger.lineage.length || view.server.kind !== 'standby') return undefined;
+  if (lineage.length === ledger.lineage.length || !replayOf(view)) return undefined;
   if (ledger.source) return { kind: 'store', ledger: { ...ledger, source: undefined } };
-  return view.server.isSealed ? { kind: 'retract', lsn, ledger: { ...ledger, lineage } } : undefined;
+  return view.wal.isSealed ? { kind: 'retract', lsn, ledger: { ...ledger, lineage, opening: undefined } } : undefined;
 }
 
-/** @returns nothing also if the server must first start, or end its replay */
-export function follow(view: View, database: string, office: Office): Step | undefined {
+/** Whether only the operator can say if the node's data or the primary's is the true one. */
+export const isDisputed = ({ ledger, data }: View, { term }: Office): boolean =>
+  ledger !== undefined && data?.isReplaced === true && term.epoch <= (lastTerm(ledger) ?? ledger.promised).epoch;
+
+/** @returns nothing also if the server must first start, or be sealed */
+export function follow(view: View, database: string, primary: Leader): Step | undefined {
   const { ledger, server } = view;
-  if (ledger && compareTerms(ledger.promised, office.term) > 0) return undefined;
-  const joined = ledgerUnder(database, office);
+  const { office } = primary;
+  if ((ledger && compareTerms(ledger.promised, office.term) > 0) || isDisputed(view, office)) return undefined;
+  const joined = ledgerUnder(database, primary);
   const repaired: Ledger = { ...joined, repair: 'recovering' };
   const hasSlot = office.slots.includes(view.node);
   const copy = (keepsOld: boolean): Step | undefined =>
@@ -38,11 +59,12 @@ export function follow(view: View, database: string, office: Office): Step | und
 
   if (!ledger) {
     const isNewcomer = view.data?.database === database && !office.membership.lists.flat().includes(view.node);
-    if (!isNewcomer) return copy(true);
+    if (!isNewcomer || view.data?.isUnfinished || view.wal.isDamaged) return copy(true);
     if (!position || !hasSlot) return undefined;
     // Cloned machines have the same identifier and timeline, but each has written its own WAL.
     return canStream(office, position) ? { kind: 'join', office, ledger: repaired, lsn: position.lsn } : copy(true);
   }
+  if (database !== ledger.database || (view.wal.isDamaged && !isFollowing(view))) return copy(true);
   // After an accepted loss, this node may have acknowledged writes that the primary lacks.
   const isOtherEpoch = (position?.term ?? lastTerm(ledger))?.epoch !== office.term.epoch;
   if (!isIntact(view)) return copy(isOtherEpoch || !view.data?.isStamped);
@@ -55,7 +77,7 @@ export function follow(view: View, database: string, office: Office): Step | und
     return { kind: 'store', ledger: { ...ledger, promised: office.term } };
   // Its primary was lost before the data became consistent.
   if (ledger.repair === 'recovering' && server.kind === 'silent') return copy(isOtherEpoch);
-  if (!position || server.kind !== 'standby' || !server.isSealed) return undefined;
+  if (!position || !replayOf(view) || !view.wal.isSealed) return undefined;
 
   const fork = endOfTerm(office.lineage, position.term);
   if (fork === undefined) return copy(true);
@@ -65,7 +87,8 @@ export function follow(view: View, database: string, office: Office): Step | und
   if (isAbandoned) return retract(view, ledger, position);
   if (position.lsn <= fork) return canStream(office, position) ? { kind: 'store', ledger: joined } : copy(false);
   if (isOtherEpoch || fork < office.oldest) return copy(true);
-  return office.isRewindable && hasSlot
+  // pg_rewind takes the end of the replay as the end of the WAL.
+  return office.isRewindable && hasSlot && replayOf(view)?.isReplayed
     ? { kind: 'rewind', office, fork, before: ledger, ledger: repaired }
     : undefined;
 }

@@ -1,4 +1,4 @@
-/** The two ways to a primary without witnesses: the first one, and one for which an operator accepts a loss. */
+/** The two ways to a primary without witnesses: the first one, and one whose data an operator names. */
 import { highestPromise } from './election.js';
 import type { Step } from './step.js';
 import { comparePositions, formatLsn, type Position } from './terms.js';
@@ -14,14 +14,18 @@ export function lossToken(view: View, { lsn }: Position): string {
 export function foundingObstacles(view: View, position: Position): string[] {
   const isHarmless = (node: string): boolean => {
     const report = view.peers.find((peer) => peer.node === node);
-    if (!report || report.promised) return false;
+    if (!report) return false;
     if (report.database !== databaseOf(view) || view.data?.wasPrimary) return true;
     return report.position !== undefined && comparePositions(report.position, position) <= 0;
   };
   return view.nodes.filter((node) => node !== view.node && !isHarmless(node));
 }
 
-export const isInitialPrimary = ({ ledger, policy, node }: View): boolean => !ledger && policy.initialPrimary === node;
+/** Whether any node has ever had a ledger for this resource. */
+export const hasPast = ({ ledger, wasFounded, peers }: View): boolean =>
+  ledger !== undefined || wasFounded || peers.some((peer) => peer.promised || peer.wasFounded);
+
+export const isInitialPrimary = (view: View): boolean => !hasPast(view) && view.policy.initialPrimary === view.node;
 
 /** Makes this node the only member of a new epoch. It can then win an election alone. */
 export function found(view: View): Step | undefined {
@@ -31,8 +35,7 @@ export function found(view: View): Step | undefined {
   if (!isFirst && view.acceptedLoss !== lossToken(view, position)) return undefined;
   const term = { epoch: (highestPromise(view)?.epoch ?? 0) + 1, number: 0, id: view.node };
   const membership = { term, serial: 0, lists: [[view.node]] };
-  return {
-    kind: 'claim',
-    ledger: { database: view.data.database, promised: term, lineage: lineageOf(view), membership },
-  };
+  const { database } = view.data;
+  const replaces = view.ledger?.database === database ? view.ledger.replaces : view.ledger?.database;
+  return { kind: 'claim', ledger: { database, replaces, promised: term, lineage: lineageOf(view), membership } };
 }

@@ -1,8 +1,9 @@
 /** What the cluster and the operator are told about a node. No safety rests on it. */
 import { type ReplicaState, replicaAttributes } from '../../../cib/cluster/replica-attributes.js';
 import { decide, failureOf, replicationOf } from './decide.js';
-import { forecast } from './election.js';
-import { found, foundingObstacles, isInitialPrimary, lossToken } from './founding.js';
+import { forecast, isPromotable, isResting } from './election.js';
+import { isDisputed } from './follow.js';
+import { found, foundingObstacles, hasPast, isInitialPrimary, lossToken } from './founding.js';
 import { countIn, newestList } from './membership.js';
 import {
   hasWon,
@@ -16,10 +17,18 @@ import {
   type View,
 } from './view.js';
 
-export const SCORES = { primary: 1010, ready: 1000, second: 990, never: Number.NEGATIVE_INFINITY } as const;
+export const SCORES = {
+  primary: 1010,
+  resting: 1005,
+  ready: 1000,
+  second: 990,
+  never: Number.NEGATIVE_INFINITY,
+} as const;
 /** A node that is short of space ranks below all that are not. */
 const LOW_SPACE_PENALTY = 500;
 const MAX_READY_LAG_BYTES = 16 * 2 ** 20;
+
+const UNFINISHED = 'Its recovery is unfinished: to use its data, start, promote and stop the server by hand';
 
 export interface Standing {
   readonly state: ReplicaState;
@@ -39,6 +48,8 @@ export interface Circumstances {
   readonly isStalled: boolean;
   /** The last error of the server, or of a step. */
   readonly error: string | undefined;
+  /** Why the server could not load the settings of a primary. */
+  readonly obstacle?: string | undefined;
   readonly repair: 'rewind' | 'copy' | undefined;
 }
 
@@ -58,14 +69,38 @@ function regardlessOfSpace(view: View, circumstances: Circumstances): Standing {
   const failure = failureOf(view);
   if (failure) return out('failed', error ? `${failure}: ${error}` : failure);
   if (hasWon(view)) return { state: 'primary', score: SCORES.primary, reason: error ?? whyCommitsWait(view) };
-  if (server.kind === 'silent') return out('starting', error);
-  if (error !== undefined) return out('failed', error);
   const primary = primaryOf(view);
+  if (server.kind === 'silent') {
+    const isUsable = !primary && error === undefined && server.isReplayed;
+    if (!isUsable) return out('starting', error ?? (server.isHeld ? 'the server is shutting down' : undefined));
+  }
+  if (error !== undefined) return out('failed', error);
+  if (circumstances.obstacle !== undefined) return out('waiting', circumstances.obstacle);
   const stranger = view.peers.find(({ office }) => office);
   if (!primary && stranger)
     return out('waiting', `the primary on ${stranger.node} has another database than this node`);
-  if (server.kind !== 'standby') return out('waiting', primary || decide(view) ? undefined : whyNoData(view));
-  return primary ? underPrimary(view, server, primary.office, circumstances) : asCandidate(view, server, circumstances);
+  if (found(view)) return out('waiting');
+  if (!primary)
+    return server.kind === 'stopped' && decide(view)?.kind === 'launch'
+      ? out('waiting')
+      : asCandidate(view, circumstances);
+  if (isDisputed(view, primary.office)) {
+    const copy = request(view, replicaAttributes(circumstances.resource).copyAgain, '1');
+    return askOperator(view, circumstances, `its data was replaced. To copy that of ${primary.node}: ${copy}`);
+  }
+  return server.kind === 'standby' ? underPrimary(view, server, primary.office, circumstances) : out('waiting');
+}
+
+const request = ({ node }: View, name: string, value: string): string =>
+  `crm node status-attr ${node} set ${name} ${value}`;
+
+/** Adds the command that names this node's data as the true data. */
+function askOperator(view: View, { resource }: Circumstances, why: string): Standing {
+  const position = positionOf(view);
+  if (view.data?.isUnfinished) return out('waiting', `${why}. ${UNFINISHED}`);
+  if (!position) return out('waiting', why);
+  const command = request(view, replicaAttributes(resource).acceptLoss, lossToken(view, position));
+  return out('waiting', `${why}. To promote it and accept a loss: ${command}`);
 }
 
 function whyCommitsWait(view: View): string | undefined {
@@ -82,8 +117,9 @@ function whyCommitsWait(view: View): string | undefined {
   return server.isBlocked ? 'a commit has waited over 10 s for the standbys' : undefined;
 }
 
-function whyNoData({ ledger, peers, policy, node }: View): string {
-  if (ledger || peers.some(({ promised }) => promised)) return 'it needs a primary to copy the database from';
+function whyNoData(view: View): string {
+  const { policy, node } = view;
+  if (hasPast(view)) return 'it needs a primary to copy the database from';
   if (policy.initialPrimary === undefined) return 'set initial_primary to the node that has the data';
   return policy.initialPrimary === node
     ? 'initial_primary names this node, but it has no database: run initdb'
@@ -104,29 +140,42 @@ function underPrimary(view: View, server: Standby, office: Office, { isStalled }
   return { state: 'streaming', score: isSecond ? SCORES.second : SCORES.ready, lag };
 }
 
-function asCandidate(view: View, server: Standby, { resource }: Circumstances): Standing {
-  const position = positionOf(view);
-  if (!position) {
-    const isNear = server.received - server.replayed <= MAX_READY_LAG_BYTES;
+/** Of data that no ledger describes. */
+function asStranger(view: View, circumstances: Circumstances): Standing {
+  const { ledger, data, peers } = view;
+  const risk = (why: string): Standing => askOperator(view, circumstances, why);
+  if (!data || (data.isStamped && ledger?.repair === 'damaged')) return out('waiting', whyNoData(view));
+  if (ledger) return risk('its data was replaced, so it may lack acknowledged writes');
+  if (isInitialPrimary(view)) {
+    const position = positionOf(view);
+    return risk(
+      position ? `${foundingObstacles(view, position).join(', ')} may have newer data` : 'its WAL is not read yet',
+    );
+  }
+  return hasPast(view) && !peers.some(({ promised }) => promised)
+    ? risk('the resource has had other data, so initial_primary has no effect')
+    : out('waiting', whyNoData(view));
+}
+
+function asCandidate(view: View, circumstances: Circumstances): Standing {
+  const { server } = view;
+  if (!isIntact(view)) return asStranger(view, circumstances);
+  if (view.wal.isDamaged) return out('waiting', 'its WAL is damaged, so it needs a primary to copy the database from');
+  const result = forecast(view);
+  if (!result || !isPromotable(view)) {
+    const isNear = server.kind === 'standby' && server.received - server.replayed <= MAX_READY_LAG_BYTES;
     return { ...out('replaying', 'its replay has not ended'), isUndecided: isNear };
   }
-  if (found(view)) return out('waiting');
-  const { acceptLoss } = replicaAttributes(resource);
-  const command = `crm node status-attr ${view.node} set ${acceptLoss} ${lossToken(view, position)}`;
-  const risk = (why: string): Standing => out('waiting', `${why}. To promote it and accept a loss: ${command}`);
-  if (isInitialPrimary(view) && !view.peers.some(({ promised }) => promised))
-    return risk(`${foundingObstacles(view, position).join(', ')} may have newer data`);
-  if (!view.ledger) return out('waiting', whyNoData(view));
-  const result = forecast(view);
-  if (!result || !isIntact(view)) return risk('its data was replaced, so it may lack acknowledged writes');
+  const risk = (why: string): Standing => askOperator(view, circumstances, why);
   const { isWon, ahead, missing, membership } = result;
-  if (isWon) return { state: 'candidate', score: ahead.length > 0 ? SCORES.second : SCORES.ready };
+  const best = isResting(view) ? SCORES.resting : SCORES.ready;
+  if (isWon) return { state: 'candidate', score: ahead.length > 0 ? SCORES.second : best };
   if (ahead.length > 0) return out('waiting', `${ahead.join(', ')} has later WAL`);
   if (!newestList(membership).includes(view.node)) return risk('commits did not wait for this node');
   const busy = relatives(view).filter(({ node, received }) => missing.includes(node) && received);
   const waiting =
     busy.length > 0
-      ? out('waiting', `it waits for the replay on ${busy.map(({ node }) => node).join(', ')}`)
+      ? out('waiting', `it waits for the position of ${busy.map(({ node }) => node).join(', ')}`)
       : risk(`${missing.join(' or ')} may have acknowledged writes that it lacks`);
   return { ...waiting, isUndecided: true };
 }

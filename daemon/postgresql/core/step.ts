@@ -3,6 +3,8 @@ import type { Ledger, Office } from './view.js';
 /** What the core asks of the keeper. It observes again after each step. */
 export type Step =
   | { readonly kind: 'launch' | 'halt' | 'promote' | 'restart-senders' }
+  /** Starts the server as a primary. It may launch a standby instead, which is then promoted. */
+  | { readonly kind: 'resume' }
   | { readonly kind: 'store'; readonly ledger: Ledger }
   /** Stores the ledger, and stamps the data as the one that it describes. */
   | { readonly kind: 'claim'; readonly ledger: Ledger }

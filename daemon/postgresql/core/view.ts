@@ -13,6 +13,8 @@ export interface Membership {
 export interface Ledger {
   /** PostgreSQL's system identifier. */
   readonly database: string;
+  /** The database in whose place an operator has named this one. */
+  readonly replaces?: string | undefined;
   readonly promised: Term;
   readonly lineage: readonly Era[];
   readonly membership: Membership;
@@ -22,10 +24,21 @@ export interface Ledger {
   readonly repair?: 'damaged' | 'recovering' | undefined;
   /** This node has won the last term that it took part in. */
   readonly wasElected?: boolean | undefined;
+  /** Its last own attempt that has left its cleanly stopped server as it was. */
+  readonly restedThrough?: Term | undefined;
+  /** From that election until the server may accept writes. */
+  readonly opening?: Opening | undefined;
   /** On a primary: the list that its commits wait for. */
   readonly commitList?: readonly string[] | undefined;
   /** On a primary: all commits that waited for the old list end before this LSN. */
   readonly handover?: number | undefined;
+}
+
+export interface Opening {
+  /** The data's timeline at the election. */
+  readonly timeline: number;
+  /** The server starts as a primary, instead of being promoted. */
+  readonly resumes: boolean;
 }
 
 export interface Address {
@@ -51,6 +64,9 @@ export interface Office extends Address {
 export interface Report {
   readonly node: string;
   readonly database?: string | undefined;
+  readonly replaces?: string | undefined;
+  /** The node has had a ledger for this resource, in any directory. */
+  readonly wasFounded?: boolean | undefined;
   readonly promised?: Term | undefined;
   readonly membership?: Membership | undefined;
   /** Only for data that the node vouches for, or that it has without a ledger. */
@@ -63,18 +79,30 @@ export interface Report {
   readonly office?: Office | undefined;
 }
 
-export interface Standby {
+export interface Replay {
+  /** No record follows the replayed one. Not checked while it streams from the current primary. */
+  readonly isReplayed: boolean;
+  /** Only a launch lets it go on: it lacks a primary's higher limit, or has given no proof of its seal in time. */
+  readonly needsRestart: boolean;
+  /** A query, an operator's pause or a shutdown holds it up. */
+  readonly isHeld: boolean;
+}
+
+export interface Standby extends Replay {
   readonly kind: 'standby';
   readonly isStreaming: boolean;
-  /** It has loaded the current settings, which name no source, and no WAL receiver can start. */
-  readonly isSealed: boolean;
+  /** The server has loaded the current settings. */
+  readonly isConfigured: boolean;
   readonly received: number;
   readonly replayed: number;
-  /** No record follows the replayed one. Not checked while it follows a primary. */
-  readonly isReplayed: boolean;
-  /** Its replay has paused at a primary's higher limit, such as max_connections. A launch takes that value. */
-  readonly needsRestart: boolean;
 }
+
+/** It runs, but accepts no session: it is not consistent yet, lacks the end of a transaction, or is busy. */
+export interface Silent extends Replay {
+  readonly kind: 'silent';
+}
+
+export const SILENT: Silent = { kind: 'silent', isReplayed: false, needsRestart: false, isHeld: false };
 
 export interface Sender {
   readonly node: string;
@@ -97,16 +125,32 @@ export interface Primary {
   readonly isBlocked: boolean;
 }
 
-/** A server that is `silent` runs, but accepts no session: it is not consistent yet, or is busy. */
-export type Server = Standby | Primary | { readonly kind: 'stopped' | 'silent' | 'frozen' };
+/** Only a primary counts as `stopping`. */
+export type Server = Standby | Primary | Silent | { readonly kind: 'stopped' | 'stopping' | 'frozen' };
 
 export interface Data {
   readonly database: string;
   readonly timeline: number;
   /** It is the data that the ledger describes. */
   readonly isStamped: boolean;
-  /** It was no standby when the agent first started it. */
+  /** Not the agent, but a restore, an upgrade or a promotion by hand has ended that. */
+  readonly isReplaced: boolean;
+  /** It is not marked as a standby's. */
   readonly wasPrimary: boolean;
+  /** It is a backup whose recovery has not ended. */
+  readonly isUnfinished: boolean;
+}
+
+/** What the node's files say. It is read after the seal was observed. */
+export interface Wal {
+  /** No WAL receiver runs, and none can start. */
+  readonly isSealed: boolean;
+  /** Of the last whole record, if the data is consistent there. Not read while it streams from the current primary. */
+  readonly end?: number | undefined;
+  /** Records follow a damaged one. */
+  readonly isDamaged?: boolean | undefined;
+  /** It last ran as a primary, and was shut down cleanly. */
+  readonly isShutDown?: boolean | undefined;
 }
 
 export interface Policy {
@@ -123,6 +167,9 @@ export interface View {
   readonly ledger: Ledger | undefined;
   readonly data: Data | undefined;
   readonly server: Server;
+  readonly wal: Wal;
+  /** The node has had a ledger for this resource, in any directory. */
+  readonly wasFounded: boolean;
   readonly peers: readonly Report[];
   /** From `promote` until its refusal, or until `demote` or `stop`. */
   readonly attempt?: { readonly id: string; readonly isOverdue: boolean } | undefined;
@@ -132,9 +179,19 @@ export interface View {
 
 export const databaseOf = ({ ledger, data }: View): string | undefined => ledger?.database ?? data?.database;
 
-/** The reports about the same database. */
-export const relatives = (view: View): Report[] =>
-  view.peers.filter(({ database }) => database !== undefined && database === databaseOf(view));
+/** The reports about the same database, its replacement, or the one that it has replaced. */
+export function relatives(view: View): Report[] {
+  const own = databaseOf(view);
+  if (own === undefined) return [];
+  return view.peers.filter(
+    ({ database, replaces }) =>
+      database !== undefined && (database === view.ledger?.replaces || [database, replaces].includes(own)),
+  );
+}
+
+/** The replay of a server that runs as a standby. */
+export const replayOf = ({ server }: View): Replay | undefined =>
+  server.kind === 'standby' || server.kind === 'silent' ? server : undefined;
 
 /** Whether the node still has all that it has acknowledged, or will once its server is consistent. */
 export const isIntact = ({ ledger, data }: View): boolean =>
@@ -153,10 +210,10 @@ export function lineageOf(view: View): readonly Era[] {
 }
 
 export function positionOf(view: View): Position | undefined {
-  const { server } = view;
-  if (server.kind !== 'standby' || !server.isReplayed) return undefined;
-  const era = erasUpTo(lineageOf(view), server.replayed).at(-1);
-  return era && { term: era.term, lsn: server.replayed };
+  const lsn = view.wal.end;
+  if (lsn === undefined || hasWon(view)) return undefined;
+  const era = erasUpTo(lineageOf(view), lsn).at(-1);
+  return era && { term: era.term, lsn };
 }
 
 /** The other node that is primary in the highest term. A node with a ledger ignores other databases. */

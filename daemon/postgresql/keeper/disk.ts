@@ -5,9 +5,10 @@ import { dirname, join } from 'node:path';
 import { readIfPresent } from '../../../lib/os/fs/read.js';
 import { syncDirectory, writeDurably } from '../../../lib/os/fs/write.js';
 import type { Data, Ledger } from '../core/view.js';
-import { homeOf, type Layout } from '../layout.js';
-import { hasStandbySignal } from '../server/launch.js';
-import { newestTimeline, readStart } from '../server/wal.js';
+import { homeOf, type Layout, ledgerOf } from '../layout.js';
+import { readControl } from '../server/control.js';
+import { hasStandbySignal, putStandbySignal, removeStandbySignal } from '../server/launch.js';
+import { ancestorsOf, newestTimeline, readStart } from '../server/wal.js';
 
 /** Of the ledger and of reports. A later release may add fields without raising it. */
 export const FORMAT = 1;
@@ -30,7 +31,7 @@ export class Disk {
 
   constructor(private readonly layout: Layout) {
     this.home = homeOf(layout);
-    this.ledgerFile = join(this.home, 'ledger.json');
+    this.ledgerFile = ledgerOf(layout);
     this.stamps = [join(layout.datadir, 'metronome.stamp'), join(this.home, 'stamp')];
   }
 
@@ -53,20 +54,31 @@ export class Disk {
     const { datadir } = this.layout;
     const control = join(datadir, 'global', 'pg_control');
     if (!existsSync(control)) return undefined;
-    const isRestored = existsSync(join(datadir, 'backup_label')) && !ledger?.repair;
-    // Only a node that has won its last term can lack the signal: its promotion has removed it.
-    const isPromotedByHand = !hasStandbySignal(this.layout) && !ledger?.repair && !ledger?.wasElected;
-    const isStamped = this.stamp() !== undefined && !isRestored && !isPromotedByHand;
+    const has = (name: string): boolean => existsSync(join(datadir, name));
+    const isUnfinished = (has('backup_label') || has('recovery.signal')) && !ledger?.repair;
+    const isStandby = hasStandbySignal(this.layout);
+    // Only a node that has won its last term can lack the signal: its promotion or its stop has removed it.
+    const isPromotedByHand = !isStandby && !ledger?.repair && !ledger?.wasElected;
+    const timeline = newestTimeline(this.layout);
+    const hasStrayed =
+      ledger?.opening !== undefined &&
+      timeline > ledger.opening.timeline &&
+      ancestorsOf(this.layout, timeline).at(-1)?.end !== ledger.lineage.at(-1)?.begin;
     const database = readStart(control, 8).toString('hex');
-    const wasPrimary = !ledger && existsSync(join(this.home, `was-primary-${database}`));
-    return { database, timeline: newestTimeline(this.layout), isStamped, wasPrimary };
+    const isStamped = this.stamp() !== undefined && !isUnfinished && !isPromotedByHand && !hasStrayed;
+    // The agent removes the stamp beside the ledger, or marks the ledger, before it changes the data.
+    const isOwned = ledger !== undefined && ledger.repair !== 'damaged' && existsSync(this.stamps[1]);
+    const isReplaced = isOwned && !(isStamped && database === ledger.database);
+    const wasPrimary = !isStandby || existsSync(join(this.home, `was-primary-${database}`));
+    return { database, timeline, isStamped, isReplaced, wasPrimary, isUnfinished };
   }
 
-  /** Records what a launch makes unrecognisable, since it makes any data a standby's. */
-  beforeLaunch({ database, isStamped }: Data): void {
-    if (isStamped) this.advanceStamp();
-    else this.disown();
-    if (!this.ledger() && !hasStandbySignal(this.layout)) writeDurably(join(this.home, `was-primary-${database}`), '');
+  /** Leaves a cleanly stopped primary as pg_upgrade needs it, and makes any backup recognisable as one. */
+  async release(): Promise<void> {
+    const ledger = this.ledger();
+    if (!this.data(ledger)?.isStamped) return;
+    this.advanceStamp();
+    if (ledger?.wasElected && (await readControl(this.layout)).state === 'shut down') removeStandbySignal(this.layout);
   }
 
   /** The data's stamp, if it is valid. It is written first, so it may be ahead. */
@@ -92,8 +104,10 @@ export class Disk {
   claim(ledger: Ledger): void {
     const old = this.ledger();
     // A crash must not leave an old ledger with a new stamp, nor the first ledger without one.
+    const data = this.data(old);
     if (!old) this.restamp();
-    else if (!this.data(old)?.isStamped) this.disown();
+    else if (!data?.isStamped || data.isReplaced) this.disown();
+    putStandbySignal(this.layout);
     this.store(ledger);
     if (!this.stamp()) this.restamp();
   }

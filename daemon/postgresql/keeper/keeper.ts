@@ -1,19 +1,20 @@
 /** The background process of a started resource: it observes, publishes, and takes the core's next step. */
 import { realSleep } from '../../../lib/clients/cib/changes.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
-import { decide, failureOf, replicationOf, reportOf } from '../core/decide.js';
-import { isRefused } from '../core/election.js';
+import { decide, failureOf, isOpen, reportOf } from '../core/decide.js';
+import { isRefused, isResting } from '../core/election.js';
 import { SCORES, type Standing, standingOf } from '../core/standing.js';
 import type { Step } from '../core/step.js';
-import { hasWon, isFollowing, type Report, type Server, type View } from '../core/view.js';
+import { hasWon, isIntact, type Report, type Server, SILENT, type View } from '../core/view.js';
 import { type Orders, type RunFiles, type Status, sinceBoot } from '../run-files.js';
+import { Backlog } from '../server/archive.js';
 import { putStandbySignal } from '../server/launch.js';
 import { ServerLog } from '../server/log.js';
 import { findPostmaster, identify, isAlive } from '../server/processes.js';
 import { Advisor } from './advisor.js';
 import { type Bulletin, clusterNodes, isManaged } from './cluster.js';
 import { Disk } from './disk.js';
-import type { Workplace } from './repair.js';
+import { checkCopy, type Workplace } from './repair.js';
 import { isDisruptive, Steps } from './steps.js';
 import { Watch } from './watch.js';
 
@@ -22,6 +23,7 @@ const PAUSE_MS = { afterStep: 10, busy: 100, idle: 1000 };
 const BUSY_FOR_MS = 10_000;
 const CHORES_INTERVAL_MS = 5000;
 const STAMP_INTERVAL_MS = 60_000;
+const REFUSAL_SHOWN_MS = 600_000;
 const STALLED_AFTER_MS = 900;
 /** A standby keeps its score for this long after the primary has gone, so that a switchover goes as planned. */
 const SCORE_GRACE_MS = 5000;
@@ -37,6 +39,9 @@ export class Keeper {
   private readonly log: ServerLog;
   private readonly watch: Watch;
   private readonly steps: Steps;
+  private readonly backlog: Backlog;
+  /** Of an operator's request for a copy. */
+  private refusal: { readonly text: string; readonly at: number } | undefined;
   private server: Server = { kind: 'stopped' };
   private nodes: string[] = [];
   private acceptedLoss: string | undefined;
@@ -52,13 +57,14 @@ export class Keeper {
     private readonly bulletin: Bulletin,
     private readonly cib: CibClient,
   ) {
-    const { layout, user } = orders.settings;
+    const { layout } = orders.settings;
     this.status = files.status(orders.run) ?? { run: orders.run, at: 0 };
     this.advisor = new Advisor(bulletin);
     this.disk = new Disk(layout);
     this.log = new ServerLog(layout);
-    this.watch = new Watch(files, user);
-    this.steps = new Steps(this.watch, (server) => this.note({ server }));
+    this.watch = new Watch(files, orders.settings);
+    this.backlog = new Backlog(layout);
+    this.steps = new Steps(this.watch, this.backlog, (server) => this.note({ server }));
   }
 
   private note(change: Partial<Status>): void {
@@ -129,17 +135,21 @@ export class Keeper {
     const step = isBusy || failure !== undefined ? undefined : await this.nextStep(current);
     const standing = await this.publish(current, failure);
     if (step) await this.steps.take(step, view, this.place);
-    const hasFailedToStart = !this.status.isStarted && this.steps.failed?.kind === 'launch';
+    const hasFailedToStart = !this.status.isStarted && ['launch', 'claim'].includes(this.steps.failed?.kind ?? '');
     this.note({
       at: sinceBoot(),
       failure: failure ?? (hasFailedToStart ? this.steps.failed?.error : undefined),
       isStarted: true,
       isFrozen: view.server.kind === 'frozen',
-      promoted: hasWon(view) && view.server.kind === 'primary' ? attempt?.id : this.status.promoted,
+      promoted: this.acceptsWrites(view) ? attempt?.id : this.status.promoted,
       reason: standing.reason,
     });
     if (step) return PAUSE_MS.afterStep;
     return sinceBoot() < this.times.change + BUSY_FOR_MS ? PAUSE_MS.busy : PAUSE_MS.idle;
+  }
+
+  private acceptsWrites(view: View): boolean {
+    return isOpen(view) && view.server.kind === 'primary' && view.server.isConfigured;
   }
 
   private attempt(): View['attempt'] {
@@ -163,36 +173,60 @@ export class Keeper {
       ledger,
       data,
       server: this.server,
+      wal: { isSealed: false },
+      wasFounded: settings.wasFounded === true,
       peers,
       attempt: this.attempt(),
       acceptedLoss,
     };
-    if (isBusy) return { ...view, server: { kind: 'silent' } };
-    const replication = replicationOf(view);
-    this.watch.configuration.write(settings, replication);
-    const server: Server = isAlive(this.status.server)
-      ? await this.watch.look(settings, replication, nodes, !isFollowing(view))
-      : { kind: 'stopped' };
+    if (isBusy) return { ...view, server: SILENT };
+    const { server, wal } = await this.watch.look(
+      settings,
+      view,
+      isAlive(this.status.server) ? this.status.server : undefined,
+    );
+    // A promotion may have written its timeline meanwhile.
+    const seen = { ...view, server, wal, data: ledger?.opening ? this.disk.data(ledger) : data };
+    if (isIntact(seen)) this.backlog.drain(this.watch.configured);
     if (server.kind === 'standby' && server.received !== this.last?.report.received) this.times.received = sinceBoot();
-    if (server.kind === 'primary' && hasWon(view)) putStandbySignal(settings.layout);
+    if ((server.kind === 'primary' && hasWon(view)) || isResting(seen)) putStandbySignal(settings.layout);
     this.server = server;
-    return { ...view, server };
+    return seen;
   }
 
   private async doChores(peers: readonly Report[]): Promise<void> {
     const now = sinceBoot();
-    const hasPrimary = peers.some(({ office }) => office);
     const isDue = now > this.times.chores + CHORES_INTERVAL_MS;
     if (isDue || peers.some(({ node }) => !this.nodes.includes(node))) this.nodes = await clusterNodes(this.cib);
     if (!isDue) return;
     this.times.chores = now;
     // It stands for a few turns only.
     this.acceptedLoss = await this.bulletin.take('acceptLoss');
-    if ((await this.bulletin.take('copyAgain')) !== undefined && hasPrimary) this.disk.disown();
+    if ((await this.bulletin.take('copyAgain')) !== undefined) await this.requestCopy(peers);
     if (now < this.times.stamp + STAMP_INTERVAL_MS || !isAlive(this.status.server) || this.disk.space() === 'full')
       return;
     this.times.stamp = now;
     this.disk.advanceStamp();
+  }
+
+  /** The server keeps running unless a copy is possible. */
+  private async requestCopy(peers: readonly Report[]): Promise<void> {
+    this.refusal = undefined;
+    try {
+      const office = peers.find((peer) => peer.office)?.office;
+      if (!office) throw new Error('no other node is the primary');
+      await checkCopy(this.place, { office });
+      this.disk.disown();
+    } catch (error) {
+      this.refusal = { text: `copy refused: ${(error as Error).message}`, at: sinceBoot() };
+      this.log.write(this.refusal.text);
+    }
+  }
+
+  private warnings(): string[] {
+    const { refusal, watch } = this;
+    const refused = refusal && sinceBoot() < refusal.at + REFUSAL_SHOWN_MS ? [refusal.text] : [];
+    return [...watch.userFiles.warnings(), ...watch.fallback.warnings(), ...this.backlog.warnings(), ...refused];
   }
 
   /** The keeper never restarts a server that has ended by itself: the cluster does, if it manages the resource. */
@@ -207,7 +241,7 @@ export class Keeper {
     const step = decide(view);
     this.obstacle = undefined;
     if (!step) this.steps.failed = undefined;
-    if (!step || !this.steps.isDue(step)) return undefined;
+    if (!step || !this.steps.isDue(step, view)) return undefined;
     if (step.kind === 'launch' && this.disk.space() === 'full') this.obstacle = 'the server starts once there is room';
     else if (isDisruptive(step) && this.status.isStarted && !(await this.isManaged()))
       this.obstacle = `the resource is unmanaged, so its ${step.kind} waits`;
@@ -231,6 +265,7 @@ export class Keeper {
       isLowOnSpace: this.disk.space() !== 'ample',
       isStalled: now > this.times.received + STALLED_AFTER_MS,
       error: this.obstacle ?? this.steps.failed?.error ?? this.watch.problem,
+      obstacle: this.watch.userFiles.obstacle,
       repair: running && REPAIRS[running],
     });
     if (!standing.isUndecided) this.times.decided = now;
@@ -245,7 +280,7 @@ export class Keeper {
     // A primary that is too busy to answer is still the primary.
     const office = view.server.kind === 'silent' && hasWon(view) ? this.last?.report.office : fresh.office;
     const report = { ...fresh, office: failure === undefined ? office : undefined };
-    await this.advisor.publish(view, this.orders.settings);
+    await this.advisor.publish(view, this.orders.settings, this.warnings());
     await this.bulletin.publish(report, standing);
     if (standing.state !== this.last?.standing.state || standing.reason !== this.last.standing.reason)
       this.log.write([standing.state, standing.reason ?? []].flat().join(': '));

@@ -5,7 +5,7 @@ import { existsSync, lstatSync, realpathSync, renameSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { listDirectory } from '../../../lib/os/fs/read.js';
+import { listDirectory, readIfReadable } from '../../../lib/os/fs/read.js';
 import { syncDirectory } from '../../../lib/os/fs/write.js';
 import { systemClock } from '../../../lib/os/time/clock.js';
 import type { Repair } from '../core/step.js';
@@ -17,6 +17,7 @@ import { connectionString, slotName } from '../server/names.js';
 import { runProgram } from '../server/programs.js';
 import { oldestWal, saveWalFrom, tailOfWal } from '../server/wal.js';
 import { type Disk, freeBytes } from './disk.js';
+import { copyOwn, moveBack, moveOut } from './own-files.js';
 
 export interface Workplace {
   readonly settings: Settings;
@@ -30,15 +31,19 @@ type Halt = () => Promise<void>;
 
 /** Beyond the size of the databases, for WAL. */
 const SPARE_BYTES = 128 * 2 ** 20;
-const SIZE = `SELECT coalesce(sum(pg_database_size(oid)), 0) FROM pg_database WHERE has_database_privilege(oid, 'CONNECT')`;
+/** A primary that has not granted pg_read_all_stats yet shows only the databases that admit the role. */
+const SIZE = `SELECT coalesce(sum(pg_database_size(oid)), 0) FROM pg_database
+  WHERE pg_has_role('pg_read_all_stats', 'USAGE') OR has_database_privilege(oid, 'CONNECT')`;
 
 const timestamp = (): string => new Date(systemClock.now()).toISOString().replaceAll(/[-:.]/g, '');
 const mib = (bytes: number): string => `${Math.ceil(bytes / 2 ** 20)} MiB`;
 
-const sourceOf = ({ passfile }: Workplace, { office }: Repair): string =>
+const sourceOf = ({ passfile }: Workplace, { office }: Pick<Repair, 'office'>): string =>
   connectionString(office, passfile, 'metronome repair');
 
-async function ask(place: Workplace, repair: Repair, sql: string): Promise<string> {
+const shelterOf = ({ home }: Disk): string => join(home, 'own');
+
+async function ask(place: Workplace, repair: Pick<Repair, 'office'>, sql: string): Promise<string> {
   const args = ['--no-psqlrc', '--no-password', '-Atc', sql, sourceOf(place, repair)];
   return (await runProgram(place.settings.layout, 'psql', args)).stdout.trim();
 }
@@ -68,12 +73,14 @@ async function rewind(place: Workplace, repair: Repair & { kind: 'rewind' }, hal
   disk.store({ ...repair.before, repair: 'damaged' });
   const args = ['--no-ensure-shutdown', '--target-pgdata', layout.datadir, '--source-server', sourceOf(place, repair)];
   try {
+    moveOut(layout.datadir, shelterOf(disk));
     const { stderr } = await runProgram(layout, 'pg_rewind', args);
     if (stderr.includes('no rewind required')) throw new Error('pg_rewind found no fork');
     await checkTerm(place, repair);
   } finally {
     // pg_rewind has brought the primary's stamp.
     disk.restamp();
+    await moveBack(shelterOf(disk), layout.datadir);
   }
   putStandbySignal(layout);
   disk.store(repair.ledger);
@@ -99,23 +106,38 @@ async function move(from: string, to: string): Promise<void> {
   }
 }
 
+/** @throws if a copy could not be made */
+export async function checkCopy(place: Workplace, repair: Pick<Repair, 'office'>): Promise<void> {
+  const { disk, settings } = place;
+  const problem = tablespaceProblem(settings.layout);
+  if (problem) throw new Error(problem);
+  const needed = Number(await ask(place, repair, SIZE)) + SPARE_BYTES;
+  const free = freeBytes(disk.home);
+  if (free < needed) throw new Error(`a copy needs ${mib(needed)}, but ${disk.home} has ${mib(free)} free`);
+}
+
+const versionIn = (datadir: string): string | undefined => readIfReadable(join(datadir, 'PG_VERSION'));
+
 async function copy(place: Workplace, repair: Repair & { kind: 'copy' }, halt: Halt): Promise<void> {
   const { disk, log, settings } = place;
   const { layout } = settings;
   const { datadir } = layout;
-  const problem = tablespaceProblem(layout);
-  if (problem) throw new Error(problem);
   const fresh = join(disk.home, 'copy');
   await removeDatabase(fresh);
-  const needed = Number(await ask(place, repair, SIZE)) + SPARE_BYTES;
-  const free = freeBytes(disk.home);
-  if (free < needed) throw new Error(`a copy needs ${mib(needed)}, but ${disk.home} has ${mib(free)} free`);
+  await checkCopy(place, repair);
   await halt();
   const wal = walLinkOf(datadir)?.replace(/(?:\.\d{8}T\d+Z)?$/, `.${timestamp()}`);
   const options = ['--no-password', '--no-manifest', '--checkpoint=fast', ...(wal ? ['--waldir', wal] : [])];
   const source = ['--dbname', sourceOf(place, repair), '--slot', slotName(settings.node, repair.office.term)];
   await runProgram(layout, 'pg_basebackup', [...options, ...source, '--pgdata', fresh]);
   putStandbySignal({ ...layout, datadir: fresh });
+  // A rewind may have been interrupted.
+  if (existsSync(datadir)) await moveBack(shelterOf(disk), datadir);
+  // A node's first copy brings it the primary's settings.
+  if (disk.ledger()?.database === repair.ledger.database && versionIn(datadir) === versionIn(fresh)) {
+    await copyOwn(datadir, fresh);
+    await promisify(execFile)('sync', ['-f', fresh]);
+  }
   disk.disown();
   const old = join(disk.home, `data-${timestamp()}`);
   if (listDirectory(datadir).length > 0) await move(datadir, old);

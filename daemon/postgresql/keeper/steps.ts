@@ -3,19 +3,24 @@ import type { ProcessId } from '../../../lib/os/processes/process.js';
 import type { Repair, Step } from '../core/step.js';
 import type { View } from '../core/view.js';
 import { sinceBoot } from '../run-files.js';
-import { launchServer } from '../server/launch.js';
+import { archivedTimelines, type Backlog } from '../server/archive.js';
+import { readControl } from '../server/control.js';
+import { canStartAsPrimary, checkLevel, type Launch, launchServer, passesSetup } from '../server/launch.js';
 import { stopServer } from '../server/processes.js';
+import { runProgram } from '../server/programs.js';
 import { RESTART_SENDERS } from '../server/provision.js';
-import { removeEmptyTimelines } from '../server/wal.js';
+import { newestTimeline, removeEmptyTimelines, reserveTimeline } from '../server/wal.js';
 import { runRepair, type Workplace } from './repair.js';
 import type { Watch } from './watch.js';
 
 const SHUTDOWN_GRACE_MS = 600_000;
+/** A standby's shutdown writes nothing that its next start needs. */
+const RESTART_GRACE_MS = 2000;
 const RETRY_MS = { first: 2000, longest: 60_000 };
 
 /** These start or stop the server, so they need a managed resource. */
 export const isDisruptive = ({ kind }: Step): boolean =>
-  ['launch', 'halt', 'retract', 'rewind', 'copy', 'join'].includes(kind);
+  ['launch', 'resume', 'halt', 'retract', 'rewind', 'copy', 'join'].includes(kind);
 
 export class Steps {
   /** The step that runs in the background. No other is taken meanwhile. */
@@ -25,13 +30,20 @@ export class Steps {
     | { readonly kind: Step['kind']; readonly error: string; readonly delayMs: number; readonly retryAt: number }
     | undefined;
 
+  /** The attempt whose promotion has been requested. */
+  private promoted: string | undefined;
+
   /** @param expect notes which postmaster should be running */
   constructor(
     private readonly watch: Watch,
+    private readonly backlog: Backlog,
     private readonly expect: (server: ProcessId | undefined) => void,
   ) {}
 
-  isDue = ({ kind }: Step): boolean => this.failed?.kind !== kind || sinceBoot() >= this.failed.retryAt;
+  isDue({ kind }: Step, { attempt }: View): boolean {
+    if (kind === 'promote' && attempt?.id === this.promoted) return false;
+    return this.failed?.kind !== kind || sinceBoot() >= this.failed.retryAt;
+  }
 
   /** Returns at once from a step that may take long. */
   async take(step: Step, view: View, place: Workplace): Promise<void> {
@@ -50,7 +62,7 @@ export class Steps {
         },
       )
       .finally(() => (this.running = undefined));
-    if (!isDisruptive(step) || step.kind === 'launch') await done;
+    if (!isDisruptive(step) || ['launch', 'resume'].includes(step.kind)) await done;
   }
 
   private async perform(step: Step, view: View, place: Workplace): Promise<void> {
@@ -59,35 +71,69 @@ export class Steps {
       case 'store':
         return disk.store(step.ledger);
       case 'claim':
+        checkLevel(await readControl(settings.layout));
         return disk.claim(step.ledger);
       case 'promote':
-        return this.watch.execute(settings, 'SELECT pg_promote(false)');
+        return this.promote(view, place);
       case 'restart-senders':
         return this.watch.execute(settings, RESTART_SENDERS);
       case 'launch':
-        if (view.data) disk.beforeLaunch(view.data);
-        return this.expect(await launchServer(settings.layout, this.watch.configuration.path, place.log));
+        return this.launch(place, false);
+      case 'resume': {
+        const isPossible = (await canStartAsPrimary(settings.layout)) && (await this.archived(place)).length === 0;
+        return this.launch(place, isPossible);
+      }
       case 'halt':
-        if (!view.data?.isStamped) disk.disown();
-        return this.halt(place);
+        return this.halt(place, view.server.kind === 'primary' ? SHUTDOWN_GRACE_MS : RESTART_GRACE_MS);
       case 'retract':
         await this.halt(place);
         removeEmptyTimelines(settings.layout, step.lsn);
         return disk.store(step.ledger);
       default:
-        return this.repair(step, place);
+        return this.repair(step, view, place);
     }
   }
 
-  private async repair(step: Repair, place: Workplace): Promise<void> {
+  private archived = ({ settings }: Workplace): Promise<number[]> =>
+    archivedTimelines(settings.layout, this.watch.configured);
+
+  private async promote({ attempt, ledger }: View, place: Workplace): Promise<void> {
+    const { layout } = place.settings;
+    const timelines = await this.archived(place);
+    // An earlier keeper may have requested it.
+    if (newestTimeline(layout) > (ledger?.opening?.timeline ?? Number.POSITIVE_INFINITY)) return;
+    for (const timeline of timelines) reserveTimeline(layout, timeline);
+    await runProgram(layout, 'pg_ctl', ['promote', '--no-wait', '-D', layout.datadir]);
+    this.promoted = attempt?.id;
+  }
+
+  private async launch({ settings, disk, log }: Workplace, isPrimary: boolean): Promise<void> {
+    const { watch } = this;
+    const { layout } = settings;
+    checkLevel(await readControl(layout));
+    await watch.userFiles.makeLoadable();
+    if (!isPrimary) await this.backlog.takeOver(watch.configured, () => disk.space() === 'ample');
+    disk.advanceStamp();
+    watch.fallback.clear();
+    for (let fallback: Launch['fallback'] = {}; fallback; ) {
+      const server = await launchServer(layout, watch.configuration.path, log, { isPrimary, fallback });
+      this.expect(server);
+      watch.launched(server);
+      if (await passesSetup(server)) return;
+      // Without a further fallback, the next observation reports the exit.
+      fallback = watch.fallback.after(log.lastError() ?? '', fallback);
+    }
+  }
+
+  private async repair(step: Repair, { server }: View, place: Workplace): Promise<void> {
     // After this restartpoint, the shutdown records the end of the replay, which pg_rewind takes as the end of the WAL.
-    if (step.kind === 'rewind') await this.watch.execute(place.settings, 'CHECKPOINT', 0);
+    if (step.kind === 'rewind' && server.kind === 'standby') await this.watch.execute(place.settings, 'CHECKPOINT', 0);
     await runRepair(place, step, () => this.halt(place));
   }
 
-  private async halt({ settings }: Workplace): Promise<void> {
+  private async halt({ settings }: Workplace, graceMs = SHUTDOWN_GRACE_MS): Promise<void> {
     this.expect(undefined);
     this.watch.reset();
-    if (!(await stopServer(settings.layout.datadir, SHUTDOWN_GRACE_MS))) throw new Error('the server does not end');
+    if (!(await stopServer(settings.layout.datadir, graceMs))) throw new Error('the server does not end');
   }
 }

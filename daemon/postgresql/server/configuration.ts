@@ -1,4 +1,5 @@
-/** The server's settings. Our file includes the user's, which stays as it is. */
+/** The server's settings. Our file includes the user's, which stays as it is, or else the last one that loaded. */
+import { randomUUID } from 'node:crypto';
 import { statfsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readIfPresent } from '../../../lib/os/fs/read.js';
@@ -6,7 +7,9 @@ import { writeDurably } from '../../../lib/os/fs/write.js';
 import type { Replication } from '../core/decide.js';
 import type { Layout } from '../layout.js';
 import { type RunFiles, replace, type Settings } from '../run-files.js';
+import type { SettingReader } from './limits.js';
 import { connectionString, ROLE, slotName, standbyName } from './names.js';
+import { runProgram } from './programs.js';
 
 type Values = Readonly<Record<string, string>>;
 
@@ -20,6 +23,11 @@ export const FIXED_SETTINGS: Values = {
   restore_command: '',
   recovery_min_apply_delay: '0',
   recovery_target_timeline: 'latest',
+  recovery_target: '',
+  recovery_target_lsn: '',
+  recovery_target_name: '',
+  recovery_target_time: '',
+  recovery_target_xid: '',
 };
 
 /** No standby has this name, so commits wait. */
@@ -50,39 +58,78 @@ export function replicationSettings({ source, commits }: Replication, node: stri
   };
 }
 
+/** A file of the user's may override these, since no safety rests on them. */
+function hintsFor({ source, isReadOnly }: Replication): Values {
+  return {
+    ...(isReadOnly && { default_transaction_read_only: 'on' }),
+    // No query may hold up the replay before an election.
+    ...(!source && { max_standby_archive_delay: '0', max_standby_streaming_delay: '0' }),
+  };
+}
+
 const quote = (text: string): string => `'${text.replaceAll(/['\\]/g, '$&$&')}'`;
 const lines = (values: Values): string[] => Object.entries(values).map(([name, value]) => `${name} = ${quote(value)}`);
+
+const UNSOURCED = /^# Without a source since .*/m;
+
+const include = (path: string): string => `include ${quote(path)}`;
 
 export class Configuration {
   readonly path: string;
   /** What the server must show. The revision tells a file from an earlier one with the same values. */
   wanted: Values = {};
-  private written = '';
+  private written = { key: '', included: '' };
 
-  constructor(
-    private readonly files: RunFiles,
-    private readonly newRevision: () => string,
-  ) {
+  constructor(private readonly files: RunFiles) {
     this.path = join(files.own, 'postgresql.conf');
   }
 
-  write({ layout, node }: Settings, replication: Replication): void {
+  /** Names the period in which the file has had no source, under any keeper. Empty if it has one. */
+  unsourcedSince = (): string => UNSOURCED.exec(readIfPresent(this.path) ?? '')?.[0] ?? '';
+
+  /** @param included the user's settings */
+  write({ layout, node }: Settings, replication: Replication, included: string): void {
     const values = replicationSettings(replication, node, this.files.passfile);
-    if (JSON.stringify(values) === this.written) return;
-    const wanted = { ...values, 'metronome.revision': this.newRevision() };
-    const text = [...lines(defaultsFor(layout)), `include ${quote(layout.config)}`, ...lines(wanted)];
-    replace(this.path, `# Written by ocf:metronome:PostgreSQL\n${text.join('\n')}\n`);
+    const hints = hintsFor(replication);
+    const key = JSON.stringify([values, hints]);
+    const isSame = key === this.written.key;
+    if (isSame && included === this.written.included) return;
+    // Another included file alone causes no reload: the user's edits take effect when the user asks for it.
+    const wanted = isSame ? this.wanted : { ...values, 'metronome.revision': randomUUID() };
+    const text = [...lines(defaultsFor(layout)), include(included), ...lines({ ...hints, ...wanted })];
+    const period = replication.source ? [] : [this.unsourcedSince() || `# Without a source since ${randomUUID()}`];
+    replace(this.path, `# Written by ocf:metronome:PostgreSQL\n${[...period, ...text].join('\n')}\n`);
     this.wanted = wanted;
-    this.written = JSON.stringify(values);
+    this.written = { key, included };
   }
 
-  /** Removes what `ALTER SYSTEM` or `pg_basebackup -R` has put in the place of our settings. */
-  removeOverrides({ datadir }: Layout): void {
+  /**
+   * Removes what `ALTER SYSTEM` or `pg_basebackup -R` has put in the place of our settings.
+   * @returns whether there was any
+   */
+  removeOverrides({ datadir }: Layout): boolean {
     const path = join(datadir, 'postgresql.auto.conf');
     const text = readIfPresent(path) ?? '';
     const kept = text.replaceAll(new RegExp(`^[ \\t]*(?:${Object.keys(this.wanted).join('|')})\\b.*\\n?`, 'gim'), '');
     if (kept !== text) writeDurably(path, kept);
+    return kept !== text;
   }
+}
+
+export const asArguments = (values: Values): string[] =>
+  Object.entries(values).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
+
+export const locationOf = ({ datadir }: Layout, config: string): string[] => [
+  '-D',
+  datadir,
+  ...asArguments({ config_file: config, data_directory: datadir }),
+];
+
+/** Reads the user's value of a setting, as a server would at its start. It throws if the files do not load. */
+export function readerOf(layout: Layout, config: string): SettingReader {
+  const { restore_command: _, ...fixed } = FIXED_SETTINGS;
+  const args = [...locationOf(layout, config), ...asArguments(fixed)];
+  return async (name) => (await runProgram(layout, 'postgres', ['-C', name, ...args])).stdout.trim();
 }
 
 const ACCESS_RULES = ['replication', 'postgres']

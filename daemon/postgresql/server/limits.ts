@@ -1,6 +1,5 @@
 /** The settings that a standby needs at least as high as its last primary. */
-import type { Layout } from '../layout.js';
-import { runProgram } from './programs.js';
+import type { Control } from './control.js';
 
 /** With their names in pg_controldata. */
 const LIMITS = {
@@ -20,11 +19,10 @@ interface LowLimit {
 }
 
 /** The limits that are lower than the control file's. The replay writes a primary's values there before it pauses. */
-export async function lowLimits(layout: Layout, read: SettingReader): Promise<LowLimit[]> {
-  const { stdout } = await runProgram(layout, 'pg_controldata', [layout.datadir]);
+export async function lowLimits(control: Control, read: SettingReader): Promise<LowLimit[]> {
   const low: LowLimit[] = [];
   for (const [name, label] of Object.entries(LIMITS)) {
-    const needed = Number(new RegExp(`^${label} setting: +(\\d+)`, 'm').exec(stdout)?.[1]);
+    const needed = Number(control.setting(label));
     const value = Number(await read(name));
     if (needed > value) low.push({ name, value, needed });
   }

@@ -34,7 +34,11 @@ export class ServerLog {
     const buffer = Buffer.alloc(TAIL_BYTES);
     const length = readSync(fd, buffer, 0, TAIL_BYTES, Math.max(0, fstatSync(fd).size - TAIL_BYTES));
     closeSync(fd);
-    const text = buffer.toString('utf8', 0, length).split('metronome: launch').at(-1) ?? '';
+    const text =
+      buffer
+        .toString('utf8', 0, length)
+        .split(/metronome: (?:launch|resume)\b/)
+        .at(-1) ?? '';
     const errors = [...text.matchAll(/(?:FATAL|PANIC): +(?!the database system is|terminating)(.*)/g)];
     return (errors.find(([line]) => line.startsWith('PANIC')) ?? errors.at(-1))?.[1];
   }

@@ -2,6 +2,7 @@
 import { parseLsn } from '../core/terms.js';
 import type { Primary, Standby } from '../core/view.js';
 import type { Layout } from '../layout.js';
+import { readControl } from './control.js';
 import { lowLimits, type SettingReader } from './limits.js';
 import { ROLE, SLOT_PREFIX, standbyName } from './names.js';
 import type { Postmaster } from './processes.js';
@@ -17,6 +18,9 @@ const GENERAL = `SELECT pg_is_in_recovery() AS "isStandby", current_setting('hba
 const IDLE_WAIT = 'RecoveryRetrieveRetryInterval';
 /** Also after an operator's pg_wal_replay_pause(). */
 const PAUSED_WAIT = 'RecoveryPause';
+
+/** For a query to release a lock, a snapshot, a tablespace or a buffer. */
+const CONFLICT_WAIT = /^(?:relation|virtualxid|BufferPin|BufferCleanup|RecoveryConflict.*)$/;
 
 const SETTING = 'SELECT current_setting($1) AS value';
 
@@ -63,6 +67,9 @@ interface PrimaryRow {
 export interface Observation {
   readonly server: Omit<Standby, 'isReplayed'> | Omit<Primary, 'slots' | 'isBlocked'>;
   readonly isConfigured: boolean;
+  /** On a standby: its startup process has replayed all that it has, and waits. */
+  readonly isIdle?: boolean;
+  readonly hasReceiver?: boolean;
   readonly accessFile: string;
   readonly slots: readonly Slot[];
   /** Identifies each commit that waits for standbys. */
@@ -92,13 +99,16 @@ export async function observe(
     const server = {
       kind: 'standby',
       isStreaming: row.receiver === 'streaming',
-      isSealed:
-        isConfigured && wanted['primary_conninfo'] === '' && row.startupWait === IDLE_WAIT && row.receiver === null,
+      isConfigured,
       received: Math.max(replayed, parseLsn(row.received ?? '0/0')),
       replayed,
-      needsRestart: row.startupWait === PAUSED_WAIT && (await lowLimits(layout, inEffect)).length > 0,
+      needsRestart:
+        row.startupWait === PAUSED_WAIT && (await lowLimits(await readControl(layout), inEffect)).length > 0,
+      isHeld: row.startupWait === PAUSED_WAIT || CONFLICT_WAIT.test(row.startupWait ?? ''),
     } as const;
-    return { server, isConfigured, accessFile, slots: [], waiting: [] };
+    const hasReceiver = row.receiver !== null;
+    const isIdle = row.startupWait === IDLE_WAIT;
+    return { server, isConfigured, isIdle, hasReceiver, accessFile, slots: [], waiting: [] };
   }
   const row = await ask<PrimaryRow>(PRIMARY);
   const senders = (row.senders ?? []).flatMap(({ name, flushed, isFresh }) => {

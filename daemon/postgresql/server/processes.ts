@@ -12,6 +12,8 @@ import { sinceBoot } from '../run-files.js';
 const POLL_MS = 25;
 /** For an immediate shutdown, and again after SIGKILL. */
 const EXIT_TIMEOUT_MS = 5000;
+/** From the moment that a shutdown waits for nothing else. */
+const ARCHIVER_GRACE_MS = 3000;
 
 export const identify = (pid: number): ProcessId => ({ pid, start: startTimeOf(pid) });
 
@@ -60,13 +62,33 @@ export interface Postmaster {
   readonly port: number;
   /** Empty until the server listens. */
   readonly socketDirectory: string;
+  readonly isStopping: boolean;
 }
 
 export function findPostmaster(datadir: string): Postmaster | undefined {
   const lines = (readIfReadable(join(datadir, 'postmaster.pid')) ?? '').split('\n');
   const pid = Number(lines[0]);
   if (!isPostgres(pid) || !servesFrom(pid, datadir)) return undefined;
-  return { pid, port: Number(lines[3]), socketDirectory: lines[4] ?? '' };
+  return { pid, port: Number(lines[3]), socketDirectory: lines[4] ?? '', isStopping: lines[7]?.trim() === 'stopping' };
+}
+
+/** The postmaster's children, each with its title, such as `startup recovering SEGMENT`. */
+export function childrenOf({ pid: parent }: Pick<Postmaster, 'pid'>): { pid: number; title: string }[] {
+  const listed = readIfReadable(`/proc/${parent}/task/${parent}/children`)?.split(' ') ?? listDirectory('/proc');
+  return listed
+    .map(Number)
+    .filter((pid) => pid > 0 && parentOf(pid) === parent)
+    .map((pid) => {
+      const line = (readIfReadable(`/proc/${pid}/cmdline`) ?? '').replaceAll('\0', ' ').trim();
+      // cluster_name follows the program's name.
+      return { pid, title: line.replace(/^postgres: (?:.*?: )?/, '') };
+    });
+}
+
+/** Whether a shutdown has written its checkpoint, and has sent all WAL to the standbys. */
+function awaitsOnlyArchiver(pid: number): boolean {
+  const titles = childrenOf({ pid }).map(({ title }) => title);
+  return titles.length > 0 && titles.every((title) => /^(?:archiver|logger|stats collector)\b/.test(title));
 }
 
 export const isSuspended = (pid: number): boolean => /^[Tt]$/.test(statOf(pid)[0] ?? '');
@@ -86,7 +108,8 @@ export async function stopServer(datadir: string, graceMs: number): Promise<bool
   if (postmaster && graceMs > 0 && !isSuspended(postmaster.pid)) {
     const id = identify(postmaster.pid);
     signal(id.pid, 'SIGINT');
-    if (!(await waitUntil(() => !isAlive(id), graceMs))) signal(id.pid, 'SIGQUIT');
+    const isWritten = await waitUntil(() => !isAlive(id) || awaitsOnlyArchiver(id.pid), graceMs);
+    if (!(await waitUntil(() => !isAlive(id), isWritten ? ARCHIVER_GRACE_MS : 0))) signal(id.pid, 'SIGQUIT');
     await waitUntil(() => !isAlive(id), EXIT_TIMEOUT_MS);
   }
   return waitUntil(() => {

@@ -26,6 +26,7 @@ export const roleStatement = (password: string): string => `DO $body$ BEGIN
   IF NOT EXISTS (SELECT FROM pg_roles WHERE rolname = '${ROLE}') THEN CREATE ROLE ${ROLE}; END IF;
   ALTER ROLE ${ROLE} LOGIN REPLICATION PASSWORD '${verifierOf(password)}';
   ALTER ROLE ${ROLE} SET search_path = pg_catalog;
+  GRANT pg_read_all_stats TO ${ROLE};
   GRANT CONNECT ON DATABASE postgres TO ${ROLE};
   GRANT EXECUTE ON FUNCTION ${REWIND_FUNCTIONS.join(', ')} TO ${ROLE};
 END $body$`;

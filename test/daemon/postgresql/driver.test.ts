@@ -59,7 +59,7 @@ for (const [name, [ledger, server, failure]] of Object.entries(DISK_FAULTS))
 
 t.test('a server starts with the limits of its last primary, where they are higher', async (t) => {
   const { root, settings } = nodeWith(t, {
-    'data/PG_VERSION': '15',
+    'data/global/pg_control': '12345678',
     'bin/pg_controldata': `echo 'max_connections setting:              300
 max_worker_processes setting:         8
 max_wal_senders setting:              10

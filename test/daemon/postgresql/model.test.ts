@@ -22,6 +22,9 @@ t.test('no acknowledged write is lost, and all nodes replicate once the faults e
       world.isolated.clear();
       world.policy = { ...world.policy, excluded: [] };
       for (const node of world.nodes) node.isStarted = true;
+      // A query may hold up a standby for as long as its primary lives.
+      if (world.nodes.some(({ server }) => server?.isHeld))
+        world.nodes.filter(({ attempt }) => attempt).forEach(restart);
       if (!recover(world)) throw new Error(`no recovery:\n${describe(world)}`);
     } catch (error) {
       failures.push(`SEED=${seed}: ${(error as Error).message}`);
@@ -37,6 +40,7 @@ t.test('no acknowledged write is lost, and all nodes replicate once the faults e
       'launch',
       'promote',
       'restart-senders',
+      'resume',
       'retract',
       'rewind',
       'store',

@@ -18,7 +18,9 @@ import {
   type Policy,
   type Report,
   type Server,
+  SILENT,
   type View,
+  type Wal,
 } from '../../../daemon/postgresql/core/view.js';
 
 interface Files {
@@ -26,6 +28,10 @@ interface Files {
   readonly wal: number[];
   isStamped: boolean;
   readonly wasPrimary?: boolean;
+  /** An operator has put it there. */
+  isReplaced?: boolean;
+  /** A primary has been shut down cleanly. */
+  isShutDown?: boolean;
   /** The server accepts no session before it has replayed this much. */
   readonly consistentAt: number;
   /** The control file's value of a setting such as max_connections. */
@@ -44,9 +50,19 @@ interface Process {
   replayed: number;
   readonly limit: number;
   loaded: Replication;
+  /** A query blocks the replay, so the startup process loads no settings. */
+  isHeld?: boolean;
+  /** The source of the WAL receiver. */
+  source: Replication['source'];
+  /** It accepts no session before it gets a further record. */
+  readonly silentUpTo: number;
+  unsealedTurns: number;
   readonly slots: Set<string>;
   readonly senders: Map<string, WalSender>;
 }
+
+/** The turns that a keeper waits for the proof of a seal. */
+const PROOF_TURNS = 5;
 
 const slotOf = (node: string, term: object): string => JSON.stringify([node, term]);
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -66,6 +82,9 @@ export class World {
   raisesLimits = false;
   /** The records that announce a primary's limit. */
   readonly limits = new Map<number, number>();
+  /** Whether a transaction is open that keeps a starting standby from accepting sessions. */
+  hasBatchJob = false;
+  asksForCopies = true;
   private serial = 0;
 
   /** @param isFenced whether the cluster lets only one node at a time be promoted */
@@ -95,6 +114,7 @@ export class ModelNode {
   bandwidth = Number.POSITIVE_INFINITY;
   attempt: { id: string; isOverdue: boolean } | undefined;
   acceptedLoss: string | undefined;
+  wasFounded = false;
   published: Report | undefined;
   readonly inbox = new Map<string, Report>();
   /** The step in progress. It yields between any two writes. */
@@ -109,11 +129,21 @@ export class ModelNode {
   }
 
   reinstall(): void {
+    this.wasFounded = false;
     this.ledger = undefined;
     this.files = { database: `db${this.world.unique()}`, wal: [0], isStamped: false, consistentAt: 0 };
   }
 
-  /** A power cut, or a stop. */
+  /** A clean stop. */
+  stop(): void {
+    if (this.server?.isPrimary && this.files) {
+      this.write();
+      this.files.isShutDown = true;
+    }
+    this.crash();
+  }
+
+  /** A power cut. */
   crash(): void {
     this.isStarted = false;
     this.server = undefined;
@@ -138,7 +168,6 @@ export class ModelNode {
   private observe(): Server {
     const { server, files } = this;
     if (!server || !files) return { kind: 'stopped' };
-    if (server.replayed < files.consistentAt) return { kind: 'silent' };
     const isConfigured = isSame(server.loaded, this.wanted);
     const lsn = files.wal.length;
     if (server.isPrimary) {
@@ -146,19 +175,23 @@ export class ModelNode {
       const slots = [...server.slots].map((slot) => JSON.parse(slot)[0] as string);
       return { kind: 'primary', lsn, oldest: 0, checkpoint: lsn, isConfigured, senders, slots, isBlocked: false };
     }
-    const { replayed, loaded } = server;
-    const isStreaming = this.upstream(loaded.source) !== undefined;
-    const isSealed = isConfigured && !loaded.source;
-    const needsRestart = server.limit < (files.limit ?? 0);
-    return {
-      kind: 'standby',
-      isStreaming,
-      isSealed: isSealed && !needsRestart,
-      received: replayed,
-      replayed,
-      isReplayed: replayed === lsn,
-      needsRestart,
-    };
+    const { replayed, isHeld = false } = server;
+    const needsRestart = server.limit < (files.limit ?? 0) || server.unsealedTurns > PROOF_TURNS;
+    const replay = { isReplayed: replayed === lsn && lsn >= files.consistentAt, needsRestart };
+    if (this.isSilent()) return { ...SILENT, ...replay };
+    const isStreaming = this.upstream(server.source) !== undefined;
+    return { kind: 'standby', ...replay, isStreaming, isConfigured, received: lsn, replayed, isHeld };
+  }
+
+  private isSilent = (): boolean =>
+    !!this.server && this.server.replayed < Math.max(this.files?.consistentAt ?? 0, this.server.silentUpTo + 1);
+
+  private readWal(): Wal {
+    const { server, files } = this;
+    if (!files || server?.isPrimary) return { isSealed: false };
+    const isSealed = !server || (!server.source && !this.wanted?.source);
+    const isConsistent = files.wal.length >= files.consistentAt;
+    return { isSealed, end: isConsistent ? files.wal.length : undefined, isShutDown: files.isShutDown };
   }
 
   view(): View {
@@ -172,9 +205,13 @@ export class ModelNode {
         database: files.database,
         timeline: 1,
         isStamped: files.isStamped,
+        isReplaced: files.isReplaced === true,
+        isUnfinished: false,
         wasPrimary: files.wasPrimary === true,
       },
       server: this.observe(),
+      wal: this.readWal(),
+      wasFounded: this.wasFounded,
       peers: [...this.inbox.values()],
       attempt: this.attempt && { ...this.attempt },
       acceptedLoss: this.acceptedLoss,
@@ -202,6 +239,9 @@ export class ModelNode {
       return;
     }
     this.wanted = replicationOf(this.view());
+    this.wasFounded ||= this.ledger !== undefined;
+    if (this.server)
+      this.server.unsealedTurns = this.server.source && !this.wanted.source ? this.server.unsealedTurns + 1 : 0;
     const { slots } = this.wanted;
     if (slots && this.server?.isPrimary)
       for (const node of slots.nodes) this.server.slots.add(slotOf(node, slots.term));
@@ -214,7 +254,7 @@ export class ModelNode {
   }
 
   private *perform(step: Step): Generator<void> {
-    const { server, files, world } = this;
+    const { server } = this;
     if (step.kind === 'rewind' || step.kind === 'copy') yield* this.repair(step);
     else if (step.kind === 'join') yield* this.join(step);
     else if (step.kind === 'store') this.ledger = step.ledger;
@@ -225,25 +265,50 @@ export class ModelNode {
       this.server = undefined;
       yield;
       this.ledger = step.ledger;
-    } else if (step.kind === 'launch' && this.wanted) {
-      const limit = world.raisesLimits ? world.unique() : (files?.limit ?? 0);
-      this.server = { isPrimary: false, replayed: 0, limit, loaded: this.wanted, slots: new Set(), senders: new Map() };
-    } else if (step.kind === 'promote' && server && files) {
-      if (world.isFenced && !startsWith(files.wal, world.acknowledged))
-        throw new Error(`${this.name} is promoted without an acknowledged write`);
-      server.isPrimary = true;
-      server.replayed = Number.POSITIVE_INFINITY;
-      files.wal.push(world.unique());
-      if (server.limit === (files.limit ?? 0)) return;
-      const record = world.unique();
-      files.wal.push(record);
-      files.limit = server.limit;
-      world.limits.set(record, server.limit);
-    }
+    } else if (step.kind === 'promote') this.becomePrimary();
+    else this.launch(step.kind === 'resume');
+  }
+
+  private launch(isPrimary: boolean): void {
+    const { files, wanted, world } = this;
+    if (!files || !wanted) return;
+    if (isPrimary && !files.isShutDown) throw new Error(`${this.name} starts as a primary without a clean shutdown`);
+    files.isShutDown = false;
+    this.server = {
+      isPrimary: false,
+      replayed: 0,
+      limit: world.raisesLimits ? world.unique() : (files.limit ?? 0),
+      loaded: wanted,
+      source: wanted.source,
+      silentUpTo: world.hasBatchJob ? files.wal.length : 0,
+      unsealedTurns: 0,
+      slots: new Set(),
+      senders: new Map(),
+    };
+    if (isPrimary) this.becomePrimary();
+  }
+
+  private becomePrimary(): void {
+    const { server, files, world } = this;
+    if (!server || !files) return;
+    if (world.isFenced && !startsWith(files.wal, world.acknowledged))
+      throw new Error(`${this.name} is promoted without an acknowledged write`);
+    if (files.wal.length !== this.ledger?.lineage.at(-1)?.begin)
+      throw new Error(`${this.name} has WAL after its position`);
+    server.isPrimary = true;
+    server.replayed = Number.POSITIVE_INFINITY;
+    // A start as a primary writes no record of its own.
+    if (!this.ledger.opening?.resumes) files.wal.push(world.unique());
+    if (server.limit === (files.limit ?? 0)) return;
+    const record = world.unique();
+    files.wal.push(record);
+    files.limit = server.limit;
+    world.limits.set(record, server.limit);
   }
 
   private *claim(ledger: Ledger): Generator<void> {
     if (!this.ledger && this.files) this.files.isStamped = true;
+    if (this.files) this.files.isReplaced = false;
     yield;
     this.ledger = ledger;
     yield;
@@ -277,7 +342,7 @@ export class ModelNode {
     const consistentAt = found.wal.length;
     const { limit = 0 } = found;
     yield;
-    if (this.files && step.kind === 'copy') this.files.isStamped = false;
+    if (this.files && step.kind === 'copy') Object.assign(this.files, { isStamped: false, isReplaced: false });
     yield;
     this.files = { database: found.database, wal, isStamped: step.kind === 'rewind', consistentAt, limit };
     yield;
@@ -285,7 +350,9 @@ export class ModelNode {
   }
 
   reload(): void {
-    if (!this.server || !this.wanted || isSame(this.server.loaded, this.wanted)) return;
+    if (!this.server || !this.wanted) return;
+    if (!this.server.isHeld && !(this.isSilent() && !this.wanted.source)) this.server.source = this.wanted.source;
+    if (isSame(this.server.loaded, this.wanted)) return;
     this.server.loaded = this.wanted;
     for (const sender of this.server.senders.values()) sender.isFresh = false;
   }
@@ -293,12 +360,17 @@ export class ModelNode {
   /** It pauses at a record that announces a higher limit than the server's. */
   replay(records: number): void {
     const { server, files } = this;
-    if (!server || !files || server.isPrimary) return;
+    if (!server || !files || server.isPrimary || server.isHeld) return;
     for (const record of files.wal.slice(server.replayed, server.replayed + records)) {
       files.limit = Math.max(files.limit ?? 0, this.world.limits.get(record) ?? 0);
       if (server.limit < files.limit) return;
       server.replayed++;
     }
+  }
+
+  /** Starts a query that blocks the replay for good. Without a source, the server cancels it. */
+  hold(): void {
+    if (this.server?.source && !this.isSilent()) this.server.isHeld = true;
   }
 
   write(): void {
@@ -307,7 +379,7 @@ export class ModelNode {
 
   /** Receives WAL, and acknowledges it. */
   stream(records: number, senderReloads: boolean): void {
-    const from = this.upstream(this.server?.loaded.source);
+    const from = this.upstream(this.server?.source);
     if (!from?.server || !from.files || !this.files) return;
     const { wal } = this.files;
     if (!startsWith(from.files.wal, wal)) throw new Error(`${this.name} streams onto WAL that ${from.name} lacks`);
@@ -325,6 +397,6 @@ export class ModelNode {
   /** The primary notices the connections that have ended. */
   dropSenders(): void {
     for (const node of this.world.nodes)
-      if (node.upstream(node.server?.loaded.source) !== this) this.server?.senders.delete(node.name);
+      if (node.upstream(node.server?.source) !== this) this.server?.senders.delete(node.name);
   }
 }

@@ -37,6 +37,8 @@ function loseDisk(world: World, node: ModelNode, random: Random): void {
       ...files,
       wal: files.wal.slice(0, 1 + random.below(files.wal.length)),
       isStamped: false,
+      isReplaced: true,
+      isShutDown: false,
       consistentAt: 0,
     };
 }
@@ -47,6 +49,10 @@ function injectFault(world: World, node: ModelNode, random: Random): void {
     () => node.crash(),
     () => promoted.crash(),
     () => restart(promoted),
+    () => promoted.stop(),
+    () => world.nodes.map((each) => each.stop()),
+    () => node.hold(),
+    () => (world.hasBatchJob = !world.hasBatchJob),
     () => (world.isolated = new Set([promoted, ...world.nodes.filter(() => random.chance(0.2))])),
     () => (world.isolated = new Set(world.nodes.filter(() => random.chance(0.4)))),
     () => world.nodes.filter(() => random.chance(0.7)).forEach(restart),
@@ -106,6 +112,9 @@ export function runRound(world: World, isOverdue = false): void {
     for (const other of world.nodes) if (other !== node) node.receive(other);
     if (node.attempt && isOverdue) node.attempt.isOverdue = true;
     if (node.hasFailed()) restart(node);
+    // The operator asks for a copy, where a node names that command.
+    if (node.files?.isReplaced && world.asksForCopies && node.standing().reason?.includes('copy-again'))
+      node.files.isReplaced = false;
     node.turn();
     node.reload();
     node.write();

@@ -1,0 +1,197 @@
+/** Finds the end of the WAL in its files, whether or not a server runs. The layout is that of versions 13 to 18. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Wal } from '../core/view.js';
+import type { Layout } from '../layout.js';
+import { type Control, readControl } from './control.js';
+import { childrenOf } from './processes.js';
+import { ancestorsOf, directoryOf, newestTimeline } from './wal.js';
+
+/** Offsets in a page's header. The first page of a segment has a longer one. */
+const PAGE = { flags: 2, address: 8, remaining: 16, header: 24, longHeader: 40 };
+/** The page begins with the rest of a record; or in the place of a rest that a crash has lost. */
+const FLAG = { continues: 1, overwrites: 8 };
+/** Offsets in a record's header. */
+const RECORD = { previous: 8, info: 16, manager: 17, checksum: 20, header: 24 };
+/** After this record of resource manager 0, the segment is unused. */
+const SWITCH = 0x40;
+
+const CRC32C = Int32Array.from({ length: 256 }, (_, byte) => {
+  let crc = byte;
+  for (let bit = 0; bit < 8; bit++) crc = crc & 1 ? (crc >>> 1) ^ 0x82f63b78 : crc >>> 1;
+  return crc;
+});
+
+function checksum(initial: number, bytes: Buffer, from: number, to: number): number {
+  let crc = initial;
+  for (let at = from; at < to; at++) crc = (CRC32C[(crc ^ (bytes[at] as number)) & 255] as number) ^ (crc >>> 8);
+  return crc;
+}
+
+const lsnIn = (bytes: Buffer, at: number): number => bytes.readUInt32LE(at + 4) * 2 ** 32 + bytes.readUInt32LE(at);
+const roundUp = (value: number, unit: number): number => Math.ceil(value / unit) * unit;
+
+export interface WalRecord {
+  readonly begin: number;
+  readonly end: number;
+  readonly previous: number;
+  readonly checksum: number;
+}
+
+/** It keeps what it has read, so use it for one look only. */
+export class WalReader {
+  /** The newest timeline and its ancestors, oldest first. */
+  private readonly timelines: readonly { timeline: number; end: number }[];
+  private file: { readonly timeline: number; readonly begin: number; readonly bytes: Buffer } | undefined;
+
+  constructor(
+    private readonly layout: Layout,
+    private readonly control: Control,
+  ) {
+    const timeline = newestTimeline(layout);
+    this.timelines = [...ancestorsOf(layout, timeline), { timeline, end: Number.POSITIVE_INFINITY }];
+  }
+
+  private segment(timeline: number, begin: number): Buffer {
+    if (this.file?.timeline === timeline && this.file.begin === begin) return this.file.bytes;
+    const parts = [timeline, Math.floor(begin / 2 ** 32), (begin % 2 ** 32) / this.control.segmentBytes];
+    const name = parts.map((part) => part.toString(16).toUpperCase().padStart(8, '0')).join('');
+    let bytes: Buffer = Buffer.alloc(0);
+    try {
+      bytes = readFileSync(join(directoryOf(this.layout), name));
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    }
+    this.file = { timeline, begin, bytes };
+    return bytes;
+  }
+
+  /** @returns nothing for a page that is missing, empty, or left from a recycled segment */
+  private page(timeline: number, address: number): Buffer | undefined {
+    const { pageBytes, segmentBytes } = this.control;
+    const offset = address % segmentBytes;
+    const page = this.segment(timeline, address - offset).subarray(offset, offset + pageBytes);
+    return page.length === pageBytes && lsnIn(page, PAGE.address) === address ? page : undefined;
+  }
+
+  private headerBytes = (address: number): number =>
+    address % this.control.segmentBytes === 0 ? PAGE.longHeader : PAGE.header;
+
+  /** A timeline's first file also has the WAL before its fork, and the older file may be missing. */
+  private pageFor(timelines: readonly number[], address: number): Buffer | undefined {
+    for (const timeline of timelines) {
+      const page = this.page(timeline, address);
+      if (page) return page;
+    }
+    return undefined;
+  }
+
+  private timelinesFrom = (lsn: number): number[] =>
+    this.timelines.filter(({ end }) => end > lsn).map(({ timeline }) => timeline);
+
+  /** The whole and undamaged record that begins at an LSN, or after the page header there. */
+  recordAt(lsn: number): WalRecord | undefined {
+    const timelines = this.timelinesFrom(lsn);
+    for (let skipped = 0; skipped < timelines.length; skipped++) {
+      const record = this.read(timelines.slice(skipped), lsn);
+      if (record) return record;
+    }
+    return undefined;
+  }
+
+  private read(timelines: readonly number[], lsn: number): WalRecord | undefined {
+    const { pageBytes, segmentBytes } = this.control;
+    let address = lsn - (lsn % pageBytes);
+    const first = this.pageFor(timelines, address);
+    if (!first || (lsn === address && first.readUInt16LE(PAGE.flags) & FLAG.continues)) return undefined;
+    const offset = Math.max(lsn - address, this.headerBytes(address));
+    const begin = address + offset;
+    const length = first.readUInt32LE(offset);
+    if (length < RECORD.header) return undefined;
+    const pieces = [first.subarray(offset, offset + length)];
+    let end = begin + length;
+    for (let left = length - (pageBytes - offset); left > 0; left -= pageBytes - this.headerBytes(address)) {
+      address += pageBytes;
+      const page = this.pageFor(timelines, address);
+      const flags = page?.readUInt16LE(PAGE.flags) ?? 0;
+      if (flags & FLAG.overwrites) return this.read(timelines, address);
+      if (!page || !(flags & FLAG.continues) || page.readUInt32LE(PAGE.remaining) !== left) return undefined;
+      const header = this.headerBytes(address);
+      pieces.push(page.subarray(header, header + left));
+      end = address + header + left;
+    }
+    const bytes = pieces.length === 1 ? (pieces[0] as Buffer) : Buffer.concat(pieces);
+    const sum = ~checksum(checksum(-1, bytes, RECORD.header, length), bytes, 0, RECORD.checksum);
+    if (sum !== bytes.readInt32LE(RECORD.checksum)) return undefined;
+    const isSwitch = bytes[RECORD.manager] === 0 && ((bytes[RECORD.info] as number) & 0xf0) === SWITCH;
+    return {
+      begin,
+      end: roundUp(end, isSwitch ? segmentBytes : 8),
+      previous: lsnIn(bytes, RECORD.previous),
+      checksum: sum,
+    };
+  }
+
+  /** The first record of the last page in which one begins before an LSN. It looks no further back than `floor`. */
+  recordBefore(lsn: number, floor: number): WalRecord | undefined {
+    const { pageBytes } = this.control;
+    for (let address = roundUp(lsn, pageBytes) - pageBytes; address >= floor; address -= pageBytes) {
+      const page = this.pageFor(this.timelinesFrom(address), address);
+      if (!page) continue;
+      const rest = page.readUInt16LE(PAGE.flags) & FLAG.continues ? page.readUInt32LE(PAGE.remaining) : 0;
+      const begin = address + this.headerBytes(address) + roundUp(rest, 8);
+      if (begin < Math.min(lsn, address + pageBytes)) return this.recordAt(begin);
+    }
+    return undefined;
+  }
+}
+
+/** A call reads about this much, so that the keeper stays responsive. */
+const SCAN_BYTES = 64 * 2 ** 20;
+
+/** Remembers how far it has read. */
+export class WalScan {
+  private last: WalRecord | undefined;
+
+  /**
+   * @param server what a running server has replayed and flushed
+   * @returns no end if it needs another call, or the data is not consistent there
+   * @throws if a file is unreadable, which must not count as the end
+   */
+  read(layout: Layout, control: Control, server = { replayed: 0, received: 0 }): Pick<Wal, 'end' | 'isDamaged'> {
+    const { replayed, received } = server;
+    const reader = new WalReader(layout, control);
+    // This also shows that the reader knows the format.
+    const checkpoint = reader.recordAt(control.checkpoint);
+    if (!checkpoint) return { isDamaged: true };
+    const known =
+      this.last && reader.recordAt(this.last.begin)?.checksum === this.last.checksum ? this.last : undefined;
+    let record = known && known.begin > checkpoint.begin ? known : checkpoint;
+    if (replayed > record.end) record = reader.recordBefore(replayed, record.end) ?? record;
+    const limit = record.end + SCAN_BYTES;
+    // A recycled segment has whole records of its earlier life, which do not link back.
+    for (let next = reader.recordAt(record.end); next?.previous === record.begin; next = reader.recordAt(next.end)) {
+      record = next;
+      if (record.end > limit) break;
+    }
+    this.last = record;
+    const { end } = record;
+    if (end > limit) return {};
+    // A crash can tear only the unflushed end of the last segment.
+    const nextSegment = roundUp(end + 1, control.segmentBytes);
+    const later =
+      reader.recordBefore(received, end) ?? reader.recordBefore(nextSegment + control.segmentBytes, nextSegment);
+    if (later || end < replayed) return { isDamaged: true };
+    return end >= control.consistentAt ? { end } : {};
+  }
+}
+
+/** Whether a server that accepts no session has at most a segment left to replay. No safety rests on it. */
+export async function isReplayingAt(layout: Layout, server: { readonly pid: number }, end: number): Promise<boolean> {
+  const { state, segmentBytes } = await readControl(layout);
+  const title = childrenOf(server).find((child) => child.title.startsWith('startup'))?.title;
+  if (state !== 'in archive recovery' || title === undefined) return false;
+  const [, high, low] = /[\dA-F]{8}([\dA-F]{8})([\dA-F]{8})/.exec(title) ?? [];
+  // With update_process_title=off, it names no segment.
+  return !high || !low || Number.parseInt(high, 16) * 2 ** 32 + (Number.parseInt(low, 16) + 1) * segmentBytes >= end;
+}

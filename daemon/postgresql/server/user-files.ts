@@ -1,0 +1,98 @@
+/** The user's settings, and a copy of the last ones that loaded. */
+import { existsSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { listDirectory, readIfReadable } from '../../../lib/os/fs/read.js';
+import { writeDurably } from '../../../lib/os/fs/write.js';
+import { homeOf, type Layout } from '../layout.js';
+import { readerOf } from './configuration.js';
+
+const INCLUDE =
+  /^[ \t]*(include(?:_if_exists|_dir)?)\b[ \t]*=?[ \t]*(?:'((?:[^'\n]|'')*)'|([^\s#']+))[ \t]*(?:#.*)?\r?$/gim;
+/** PostgreSQL's limit. */
+const MAX_DEPTH = 10;
+
+/** A file's text, with the files that it includes in their places. */
+export function flatten(path: string, depth = 0): string {
+  const text = depth > MAX_DEPTH ? undefined : readIfReadable(path);
+  if (text === undefined) return `# ${path} is unreadable\n`;
+  return text.replaceAll(INCLUDE, (_, directive: string, quoted: string | undefined, bare: string) => {
+    const target = resolve(dirname(path), quoted?.replaceAll("''", "'") ?? bare);
+    if (directive.toLowerCase() !== 'include_dir') return flatten(target, depth + 1);
+    if (!existsSync(target)) return `# ${target} is missing`;
+    const names = listDirectory(target).filter((name) => /^[^.].*\.conf$/.test(name));
+    return names.map((name) => flatten(join(target, name), depth + 1)).join('\n');
+  });
+}
+
+/** @returns PostgreSQL's first complaint, with its file and line */
+const errorIn = (layout: Layout, config: string): Promise<string | undefined> =>
+  readerOf(
+    layout,
+    config,
+  )('port').then(
+    () => undefined,
+    ({ message }: Error) => /(?:LOG|FATAL|ERROR): +(.*?)(?= \S+ \S+ \S+ \[\d+\]|$)/.exec(message)?.[1] ?? message,
+  );
+
+export class UserFiles {
+  /** Why the user's files do not load. */
+  private error: string | undefined;
+  private checked = '';
+  private readonly auto: string;
+  private readonly rejected: string;
+  private readonly copies: { readonly config: string; readonly auto: string };
+
+  constructor(private readonly layout: Layout) {
+    this.auto = join(layout.datadir, 'postgresql.auto.conf');
+    this.rejected = join(homeOf(layout), 'rejected.auto.conf');
+    this.copies = { config: join(homeOf(layout), 'loaded.conf'), auto: join(homeOf(layout), 'loaded.auto.conf') };
+  }
+
+  /** The file that a server gets. */
+  get path(): string {
+    return this.error !== undefined && existsSync(this.copies.config) ? this.copies.config : this.layout.config;
+  }
+
+  /** Why a server could neither start nor load new settings. */
+  get obstacle(): string | undefined {
+    return this.error !== undefined && this.path === this.layout.config ? this.warnings()[0] : undefined;
+  }
+
+  warnings(): string[] {
+    const instead = this.path === this.layout.config ? '' : ', so the last one that did is in use';
+    return [
+      ...(this.error === undefined ? [] : [`the configuration does not load${instead}: ${this.error}`]),
+      ...(existsSync(this.rejected) ? [`postgresql.auto.conf did not load, and is now ${this.rejected}`] : []),
+    ];
+  }
+
+  private read = (): [config: string, auto: string] => [flatten(this.layout.config), readIfReadable(this.auto) ?? ''];
+
+  /** Lets PostgreSQL judge the files, if they have changed. */
+  async check(): Promise<void> {
+    const [config, auto] = this.read();
+    const key = JSON.stringify([config, auto]);
+    if (key === this.checked && this.error === undefined) return;
+    this.error = await errorIn(this.layout, this.layout.config);
+    // The verdict may be about a later edit.
+    if (this.error !== undefined || key !== JSON.stringify(this.read())) return;
+    this.checked = key;
+    try {
+      if (readIfReadable(this.copies.config) !== config) writeDurably(this.copies.config, config, 0o600);
+      if (readIfReadable(this.copies.auto) !== auto) writeDurably(this.copies.auto, auto, 0o600);
+    } catch (error) {
+      // The earlier copy stays.
+      if ((error as NodeJS.ErrnoException).code !== 'ENOSPC') throw error;
+    }
+  }
+
+  /** A server always reads postgresql.auto.conf, so one that does not load must make way for the last that did. */
+  async makeLoadable(): Promise<void> {
+    const loaded = readIfReadable(this.copies.auto);
+    if (this.error === undefined || loaded === undefined || loaded === readIfReadable(this.auto)) return;
+    if ((await errorIn(this.layout, this.path)) === undefined) return;
+    rmSync(this.rejected, { force: true });
+    renameSync(this.auto, this.rejected);
+    writeDurably(this.auto, loaded, 0o600);
+  }
+}
