@@ -41,6 +41,8 @@ async function until(node: string, script: string, expected: RegExp): Promise<st
 }
 
 const psql = (sql: string): string => `runuser -u postgres -- psql -XqAtc "${sql}"`;
+const ARCHIVE = '/var/lib/postgresql/archive';
+const HANGING = `until test -e ${ARCHIVE}/up; do sleep 1; done; cp %p ${ARCHIVE}/%f`;
 const LOG = 'cat /var/log/postgresql/*.log';
 const POSTMASTER = `head -n 1 ${DATA}/postmaster.pid`;
 
@@ -48,6 +50,20 @@ const POSTMASTER = `head -n 1 ${DATA}/postmaster.pid`;
 async function complete(on = 'node1'): Promise<string> {
   const status = await until(on, 'crm_mon -1A', /vip.*Started(?:.*master-\w+\s+: \d{3}){3}/s);
   return /vip.*Started (\w+)/.exec(status)?.[1] as string;
+}
+
+const attribute = (name: string): string => `crm_attribute -l reboot -n db-${name} -Gq`;
+const everywhere = (script: string): Promise<string[]> => Promise.all(NODES.map((node) => run(node, script)));
+const append = (line: string, file = 'postgresql.conf'): string =>
+  `echo "${line}" | tee -a /etc/postgresql/*/main/${file}`;
+const others = (primary: string): string[] => NODES.filter((node) => node !== primary);
+
+/** Puts the primary's node in standby until another has taken over. */
+async function failOver(primary: string): Promise<string> {
+  await run(primary, `crm -w node standby ${primary}`);
+  await until(primary, 'crm_mon -1', new RegExp(`vip.*Started (?!${primary})`));
+  await run(primary, `crm node online ${primary}`);
+  return complete();
 }
 
 let rows = 0;
@@ -117,12 +133,14 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
       'node2',
       `kill -STOP $(${suspend}); ${psql('SET synchronous_commit = local; INSERT INTO writes VALUES (0)')}`,
     );
+    await run('node2', `runuser -u postgres -- sh -c "echo node2 > $(echo ${DATA})/server.crt"`);
     await crm('lab', 'kill', 'node2');
     await until('node1', 'crm_mon -1', /vip.*Started node[13]/);
     await until('node2', LOG, /the WAL that only this node had is in/);
     await assertAllRows(t, await complete());
     t.equal(await run('node2', psql('SELECT count(*) FROM writes WHERE id = 0')), '0\n');
     t.notMatch((await run('node2', LOG)).split('metronome: rewind\n')[1], 'metronome: copy');
+    t.equal(await run('node2', `cat ${DATA}/server.crt`), 'node2\n', 'it keeps its own files');
   },
 
   async "a standby is restarted with its primary's higher limit, unless it is unmanaged"(t) {
@@ -190,7 +208,8 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     const primary = await complete();
     await run(primary, 'crm -w maintenance on');
     await run(primary, `kill -INT $(${POSTMASTER})`);
-    await until(primary, 'crm_attribute -l reboot -n pgsqld-reason -Gq', /the server has exited/);
+    await until(primary, 'crm_attribute -l reboot -n pgsqld-reason -Gq', /the server (?:has exited|is shutting down)/);
+    await until(primary, 'pg_isready || true', /no response/);
     t.match(await run(primary, 'crm_resource --wait; pg_isready || true'), 'no response');
     await run(primary, 'crm maintenance off');
     await assertAllRows(t, await complete());
@@ -204,13 +223,131 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     t.same(await copies(), before);
   },
 
-  async 'an invalid setting fails the start with its line, and fences nothing'(t) {
+  async 'mistakes in the configuration are warnings, and block neither a failover nor a start'(t) {
     const primary = await complete();
-    const node = NODES.find((each) => each !== primary) as string;
-    await run(node, "echo 'shared_bufers = 1MB' | tee -a /etc/postgresql/*/main/postgresql.conf");
-    await run(node, `crm -w node standby ${node}; crm node online ${node}`);
-    await until(node, 'crm_mon -1', /"shared_bufers" in file \S+ line \d+/);
-    t.match(await run(node, 'crm_resource --wait; crm_mon -1'), 'Online: [ node1 node2 node3 ]');
+    await everywhere(append('shared_bufers = 1MB'));
+    await run(primary, append('hots all all all trust', 'pg_hba.conf'));
+    await run(primary, `echo 'work_mme = 1MB' | tee -a ${DATA}/postgresql.auto.conf`);
+    for (const node of others(primary)) await until(node, attribute('warning'), /"shared_bufers" in file \S+ line \d+/);
+    await until(primary, attribute('warning'), /pg_hba.conf does not load/);
+    await assertAllRows(t, await failOver(primary));
+    t.match(await run(primary, attribute('warning')), /rejected.auto.conf.*did not start with its configuration/);
+    await everywhere(
+      `sed -i '/shared_bufers\\|^hots/d' /etc/postgresql/*/main/*.conf; rm -f ${DATA}.metronome/rejected*`,
+    );
+  },
+
+  async 'a value that fails only at a start gives way to the last one that worked'(t) {
+    const primary = await complete();
+    await run(primary, psql("ALTER SYSTEM SET shared_preload_libraries = 'missing'"));
+    await assertAllRows(t, await failOver(primary));
+    t.match(await run(primary, attribute('warning')), /did not start with its configuration.*"missing"/);
+    await run(primary, psql('ALTER SYSTEM RESET shared_preload_libraries'));
+  },
+
+  async 'queries that block both replays do not block a failover'(t) {
+    const primary = await complete();
+    await everywhere(`${append('max_standby_streaming_delay = -1')}; ${psql('SELECT pg_reload_conf()')}`);
+    await run(primary, psql('CREATE TABLE report AS SELECT 1'));
+    for (const node of others(primary)) {
+      await until(node, psql('SELECT * FROM report'), /^1$/m);
+      void crm('lab', 'sh', node, 'sh', '-c', psql('SELECT pg_sleep(600) FROM report'));
+      await until(node, psql('SELECT wait_event FROM pg_stat_activity'), /PgSleep/);
+    }
+    await run(primary, psql('TRUNCATE report'));
+    await write(primary);
+    await assertAllRows(t, await failOver(primary));
+  },
+
+  async 'a primary that waits for its sessions to end has failed'(t) {
+    const primary = await complete();
+    void crm('lab', 'sh', primary, 'sh', '-c', psql('SELECT pg_sleep(600)'));
+    await until(primary, psql('SELECT wait_event FROM pg_stat_activity'), /PgSleep/);
+    await run(primary, `kill -TERM $(${POSTMASTER})`);
+    await until(primary, 'crm_mon -1', /the server is shutting down/);
+    await run(primary, 'crm_resource --wait; crm resource cleanup pgsql');
+    await assertAllRows(t, await complete());
+  },
+
+  async 'a restart keeps the primary and its unlogged tables, and lowers its limits'(t) {
+    const primary = await complete();
+    await run(primary, psql('CREATE UNLOGGED TABLE cache AS SELECT 7'));
+    await everywhere(psql('ALTER SYSTEM SET max_connections = 50'));
+    await everywhere(append(`archive_mode = on\narchive_command = '${HANGING}'`));
+    await run(primary, 'crm -w resource stop pgsql');
+    t.match(await run(primary, `/usr/lib/postgresql/*/bin/pg_controldata ${DATA}`), /state: +shut down$/m);
+    t.notMatch(await run(primary, `ls ${DATA}`), 'standby.signal', 'as pg_upgrade requires');
+    await run(primary, 'crm resource start pgsql');
+    t.equal(await complete(), primary);
+    t.equal(await run(primary, psql("SELECT *, current_setting('max_connections') FROM cache")), '7|50\n');
+    await assertAllRows(t, primary);
+  },
+
+  async 'a switchover ends a hung archiver, skips an archived timeline, and leaves no gap'(t) {
+    const primary = await complete();
+    const segment = (await run(primary, psql('SELECT pg_walfile_name(pg_switch_wal())'))).trim();
+    const taken = (Number.parseInt(segment.slice(0, 8), 16) + 1).toString(16).toUpperCase().padStart(8, '0');
+    await everywhere(`install -d -o postgres ${ARCHIVE}; echo abandoned > ${ARCHIVE}/${taken}.history`);
+    await everywhere(append(`restore_command = 'cp ${ARCHIVE}/%f %p'`));
+    await until(primary, `ls ${DATA}/pg_wal/archive_status`, new RegExp(`${segment}.ready`));
+    const [target = ''] = others(primary);
+    await run(primary, `crm -w resource move pgsql ${target}; crm resource clear pgsql`);
+    await assertAllRows(t, await complete());
+    const current = await run(target, psql('SELECT pg_walfile_name(pg_current_wal_lsn())'));
+    t.ok(current.slice(0, 8) > taken, current);
+    await until(primary, attribute('warning'), /the archive lacks/);
+    await everywhere(`touch ${ARCHIVE}/up`);
+    await until(primary, `ls ${ARCHIVE}`, new RegExp(segment));
+  },
+
+  async 'all nodes lose power during a transaction that keeps standbys from accepting sessions'(t) {
+    const primary = await complete();
+    const loop = 'FOR i IN 1..100 LOOP BEGIN INSERT INTO writes VALUES (0); EXCEPTION WHEN OTHERS THEN END; END LOOP';
+    void crm('lab', 'sh', primary, 'sh', '-c', psql(`DO 'BEGIN ${loop}; PERFORM pg_sleep(600); END'`));
+    await until(primary, psql('SELECT wait_event FROM pg_stat_activity'), /PgSleep/);
+    await run(primary, psql('CHECKPOINT'));
+    await assertAllRows(t, primary);
+    await everywhere(psql('CHECKPOINT'));
+    await Promise.all(NODES.map((node) => crm('lab', 'kill', node)));
+    await crm('lab', 'up');
+    await assertAllRows(t, await complete());
+  },
+
+  async 'a restored database waits until it is named, and then replaces the others'(t) {
+    const primary = await complete();
+    const backup = '/var/lib/postgresql/backup';
+    await run(primary, `runuser -u postgres -- pg_basebackup -c fast -N -D ${backup}; rm ${backup}/standby.signal`);
+    await run(primary, psql('DROP TABLE writes'));
+    await run(primary, 'crm -w resource stop pgsql');
+    await run(
+      primary,
+      `data=$(echo ${DATA}); rm -r $data; mv ${backup} $data; version=$(cat $data/PG_VERSION)
+      pg_ctlcluster --skip-systemctl-redirect $version main start; pg_ctlcluster --skip-systemctl-redirect $version main stop
+      echo "recovery_target_time = '2020-01-01'" >> $data/postgresql.auto.conf; crm resource start pgsql`,
+    );
+    const reason = await until(primary, attribute('reason'), /its data was replaced. To copy that of/);
+    await run(primary, /accept a loss: (.*)/.exec(reason)?.[1] ?? 'false');
+    await until(primary, 'crm_mon -1', new RegExp(`vip.*Started ${primary}`));
+    await assertAllRows(t, await complete());
+  },
+
+  async 'a copy that is impossible is refused, and the standby keeps streaming'(t) {
+    const primary = await complete();
+    const [node = ''] = others(primary);
+    await everywhere('install -d -o postgres /var/lib/postgresql/space');
+    await run(primary, psql("CREATE TABLESPACE space LOCATION '/var/lib/postgresql/space'"));
+    await assertAllRows(t, primary);
+    await run(node, `crm node status-attr ${node} set db-copy-again 1`);
+    await until(node, attribute('warning'), /copy refused: the database has tablespaces/);
+    await assertAllRows(t, await complete());
+  },
+
+  async 'initial_primary has no effect on new directories'(t) {
+    await run('node1', 'crm -w resource stop pgsql');
+    await everywhere(`pg_createcluster $(cat ${DATA}/PG_VERSION) new -- --no-sync`);
+    await run('node1', 'crm resource param db set datadir /var/lib/postgresql/*/new; crm resource start pgsql');
+    for (const node of NODES) await until(node, attribute('reason'), /initial_primary has no effect.*accept a loss/);
+    t.notMatch(await run('node1', 'crm_resource --wait; crm_mon -1'), /Promoted:/);
   },
 };
 

@@ -30,7 +30,7 @@ export const GROUPS = {
   /** Corosync, systemd, SBD, quorum devices and real agents. */
   hosts: {
     tests: [
-      ...below('companions', 'agents booth drill ipmi outages postgresql postgresql-agent qdevice'),
+      ...below('companions', 'agents booth drill ipmi outages postgresql postgresql-agent postgresql-wal qdevice'),
       ...below('companions', 'sbd.test sbd-crm sbd-lost-disk sbd-pcs'),
       ...below('system', 'pipeline split-filter two-nodes'),
       ...below(

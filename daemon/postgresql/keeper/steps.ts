@@ -78,10 +78,10 @@ export class Steps {
       case 'restart-senders':
         return this.watch.execute(settings, RESTART_SENDERS);
       case 'launch':
-        return this.launch(place, false);
+        return this.launch(view, place, false);
       case 'resume': {
         const isPossible = (await canStartAsPrimary(settings.layout)) && (await this.archived(place)).length === 0;
-        return this.launch(place, isPossible);
+        return this.launch(view, place, isPossible);
       }
       case 'halt':
         return this.halt(place, view.server.kind === 'primary' ? SHUTDOWN_GRACE_MS : RESTART_GRACE_MS);
@@ -107,12 +107,13 @@ export class Steps {
     this.promoted = attempt?.id;
   }
 
-  private async launch({ settings, disk, log }: Workplace, isPrimary: boolean): Promise<void> {
+  private async launch({ ledger }: View, { settings, disk, log }: Workplace, isPrimary: boolean): Promise<void> {
     const { watch } = this;
     const { layout } = settings;
     checkLevel(await readControl(layout));
     await watch.userFiles.makeLoadable();
-    if (!isPrimary) await this.backlog.takeOver(watch.configured, () => disk.space() === 'ample');
+    // After a rewind, the marks are those of the primary, which archives these files itself.
+    if (!isPrimary && ledger?.wasElected) await this.backlog.takeOver(watch.configured, () => disk.space() === 'ample');
     disk.advanceStamp();
     watch.fallback.clear();
     for (let fallback: Launch['fallback'] = {}; fallback; ) {

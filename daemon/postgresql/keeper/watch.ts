@@ -105,9 +105,9 @@ export class Watch {
     const server = await this.ask(settings, replication, view.nodes, running);
     if (server.kind !== 'standby' && server.kind !== 'silent') return { server, wal: { isSealed: false } };
     if (replication.slots) return { server, wal: { isSealed: false } };
-    const isSealed = this.seal.holds(running);
-    if (isSealed && !replication.isReadOnly) releaseTimelines(layout);
     const standby = server.kind === 'standby' ? server : undefined;
+    const isSealed = this.seal.holds(running) && !standby?.isStreaming;
+    if (isSealed && !replication.isReadOnly) releaseTimelines(layout);
     if (standby?.isStreaming && isFollowing(view)) return { server, wal: { isSealed } };
     const wal = await this.readWal(settings, view, isSealed, standby);
     const { end } = wal;

@@ -59,11 +59,11 @@ export function replicationSettings({ source, commits }: Replication, node: stri
 }
 
 /** A file of the user's may override these, since no safety rests on them. */
-function hintsFor({ source, isReadOnly }: Replication): Values {
+function hintsFor({ source, slots, isReadOnly }: Replication): Values {
   return {
     ...(isReadOnly && { default_transaction_read_only: 'on' }),
     // No query may hold up the replay before an election.
-    ...(!source && { max_standby_archive_delay: '0', max_standby_streaming_delay: '0' }),
+    ...(!source && !slots && { max_standby_archive_delay: '0', max_standby_streaming_delay: '0' }),
   };
 }
 

@@ -50,13 +50,16 @@ export class Fallback {
 
   /** @returns the values for another try after a failed start; nothing if none is left */
   after(error: string, tried: Values): Values | undefined {
-    const isAccess = /^could not load (?!server cert|private key|root cert|library)/.test(error);
-    const added = isAccess
-      ? existsSync(this.accessFile) && { hba_file: this.accessFile }
-      : readJson<Values>(this.settingsFile);
-    if (!added || Object.keys(added).every((name) => name in tried)) return undefined;
-    replace(this.causeFile, error);
-    return { ...tried, ...added };
+    const access = existsSync(this.accessFile) ? { hba_file: this.accessFile } : undefined;
+    const settings = readJson<Values>(this.settingsFile);
+    // The logging collector has begun before pg_hba.conf is read, and may have taken the message.
+    const isAccess = error === '' || /^could not load (?!server cert|private key|root cert|library)/.test(error);
+    const added = (isAccess ? [access, settings] : [settings]).find(
+      (values) => values && !Object.keys(values).every((name) => name in tried),
+    );
+    if (added) replace(this.causeFile, error || 'see its log');
+    else this.clear();
+    return added && { ...tried, ...added };
   }
 
   /** Call it before a launch. */

@@ -4,12 +4,15 @@ import { dirname, join, resolve } from 'node:path';
 import { listDirectory, readIfReadable } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { homeOf, type Layout } from '../layout.js';
+import { sinceBoot } from '../run-files.js';
 import { readerOf } from './configuration.js';
 
 const INCLUDE =
   /^[ \t]*(include(?:_if_exists|_dir)?)\b[ \t]*=?[ \t]*(?:'((?:[^'\n]|'')*)'|([^\s#']+))[ \t]*(?:#.*)?\r?$/gim;
 /** PostgreSQL's limit. */
 const MAX_DEPTH = 10;
+/** The cause of an error may lie outside the files, such as a missing locale. */
+const RECHECK_MS = 5000;
 
 /** A file's text, with the files that it includes in their places. */
 export function flatten(path: string, depth = 0): string {
@@ -37,7 +40,7 @@ const errorIn = (layout: Layout, config: string): Promise<string | undefined> =>
 export class UserFiles {
   /** Why the user's files do not load. */
   private error: string | undefined;
-  private checked = '';
+  private checked = { key: '', at: 0 };
   private readonly auto: string;
   private readonly rejected: string;
   private readonly copies: { readonly config: string; readonly auto: string };
@@ -72,11 +75,12 @@ export class UserFiles {
   async check(): Promise<void> {
     const [config, auto] = this.read();
     const key = JSON.stringify([config, auto]);
-    if (key === this.checked && this.error === undefined) return;
+    if (key === this.checked.key && (this.error === undefined || sinceBoot() < this.checked.at + RECHECK_MS)) return;
     this.error = await errorIn(this.layout, this.layout.config);
     // The verdict may be about a later edit.
-    if (this.error !== undefined || key !== JSON.stringify(this.read())) return;
-    this.checked = key;
+    if (key !== JSON.stringify(this.read())) return;
+    this.checked = { key, at: sinceBoot() };
+    if (this.error !== undefined) return;
     try {
       if (readIfReadable(this.copies.config) !== config) writeDurably(this.copies.config, config, 0o600);
       if (readIfReadable(this.copies.auto) !== auto) writeDurably(this.copies.auto, auto, 0o600);

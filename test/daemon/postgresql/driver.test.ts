@@ -5,13 +5,17 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
+import { Actions } from '../../../daemon/postgresql/actions.js';
 import type { Ledger, Office } from '../../../daemon/postgresql/core/view.js';
 import { Bulletin } from '../../../daemon/postgresql/keeper/cluster.js';
 import { Disk } from '../../../daemon/postgresql/keeper/disk.js';
 import { Keeper } from '../../../daemon/postgresql/keeper/keeper.js';
 import { runRepair } from '../../../daemon/postgresql/keeper/repair.js';
+import { settingsOf } from '../../../daemon/postgresql/parameters.js';
+import { recordDirectory, runFilesOf } from '../../../daemon/postgresql/residence.js';
 import { RunFiles, type Settings } from '../../../daemon/postgresql/run-files.js';
-import { launchServer } from '../../../daemon/postgresql/server/launch.js';
+import { readControl } from '../../../daemon/postgresql/server/control.js';
+import { canStartAsPrimary, checkLevel, launchServer } from '../../../daemon/postgresql/server/launch.js';
 import { ServerLog } from '../../../daemon/postgresql/server/log.js';
 import { identify, isAlive, serverProcesses, waitUntil } from '../../../daemon/postgresql/server/processes.js';
 import type { Attributes, AttributeUpdate } from '../../../lib/clients/attributes/attributes.js';
@@ -90,6 +94,61 @@ t.test('a node that no longer has the WAL since its fork keeps its database', as
   await runRepair(place, { kind: 'rewind', fork: 5000, office, ledger, before: ledger }, async () => {});
   const kept = readdirSync(disk.home).find((name) => name.startsWith('data-')) ?? '';
   t.ok(existsSync(join(disk.home, kept, 'global/pg_control')));
+});
+
+t.test('a launch creates the directories that a boot has removed', async (t) => {
+  const { root, settings } = nodeWith(t, {
+    'data/global/pg_control': '12345678',
+    'bin/pg_controldata': '',
+    'bin/postgres':
+      'case $2 in stats_temp*) echo "$4/../run/stats" ;; unix*) echo "@abstract, $4/../run/sockets" ;; esac',
+  });
+  await launchServer(settings.layout, '', new ServerLog(settings.layout));
+  t.same(readdirSync(join(root, 'run')).sort(), ['sockets', 'stats']);
+});
+
+t.test('data that last ran with wal_level=minimal is refused', async (t) => {
+  const { settings } = nodeWith(t, {
+    'data/global/pg_control': '',
+    'bin/pg_controldata': 'echo wal_level setting: minimal',
+  });
+  const control = await readControl(settings.layout);
+  t.throws(() => checkLevel(control), /start and stop it once by hand/);
+});
+
+for (const [version, isSafe] of Object.entries({ '15.12': false, '15.13': true, '17.4': false, '18.0': true }))
+  t.test(`version ${version} ${isSafe ? 'starts' : 'never starts'} as a primary`, async (t) => {
+    const { settings } = nodeWith(t, { 'bin/postgres': `echo 'postgres (PostgreSQL) ${version} (Debian 19.9)'` });
+    t.equal(await canStartAsPrimary(settings.layout), isSafe);
+  });
+
+t.test("a resource keeps its directory, and stops no other resource's server", async (t) => {
+  const { root, settings } = nodeWith(t, {
+    'data/PG_VERSION': '15',
+    'data.metronome/ledger.json': '',
+    'bin/postgres': 'echo ready; read line',
+  });
+  const { layout } = settings;
+  const env = { METRONOME_DIR: root, HA_RSCTMP: join(root, 'run'), OCF_RESOURCE_INSTANCE: 'db:0' };
+  recordDirectory(env, 'db', layout);
+  t.match(settingsOf(env), { layout: { datadir: layout.datadir }, wasFounded: true });
+  t.match(settingsOf({ ...env, OCF_RESKEY_datadir: '/new' }), { layout: { datadir: '/new' }, wasFounded: true });
+
+  const files = runFilesOf(env, 'db');
+  mkdirSync(files.directory, { recursive: true });
+  files.order({ run: 'run', settings });
+  const server = spawn(join(root, 'bin/postgres'), [], { cwd: layout.datadir });
+  t.teardown(() => server.stdin.end());
+  await once(server.stdout, 'data');
+  const second = {
+    ...env,
+    OCF_RESOURCE_INSTANCE: 'other',
+    OCF_RESKEY_datadir: layout.datadir,
+    OCF_RESKEY_user: 'no such user',
+  };
+  const actions = new Actions(runFilesOf(env, 'other'), second);
+  t.same([(await actions.monitor()).exit, (await actions.stop()).exit], [7, 0]);
+  t.same(serverProcesses(layout.datadir), [server.pid]);
 });
 
 const IN_CONTAINER = ['--map-root-user', '--pid', '--kill-child'];

@@ -1,11 +1,14 @@
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { Ledger } from '../../../daemon/postgresql/core/view.js';
 import { Disk } from '../../../daemon/postgresql/keeper/disk.js';
+import { copyOwn, moveBack, moveOut } from '../../../daemon/postgresql/keeper/own-files.js';
 import { findLayout } from '../../../daemon/postgresql/layout.js';
 import { replicationSettings } from '../../../daemon/postgresql/server/configuration.js';
 import { slotName } from '../../../daemon/postgresql/server/names.js';
+import { flatten } from '../../../daemon/postgresql/server/user-files.js';
+import { newestTimeline, releaseTimelines, reserveTimeline } from '../../../daemon/postgresql/server/wal.js';
 import { repository } from '../../harness/repository.js';
 
 function put(root: string, files: Readonly<Record<string, string>>): string {
@@ -95,5 +98,72 @@ for (const [name, replace] of Object.entries(REPLACEMENTS))
   t.test(`a node does not vouch for its data after ${name}`, async (t) => {
     const { disk, ledger, datadir } = claimed(t);
     replace(datadir, disk);
-    t.equal(disk.data(ledger)?.isStamped, false);
+    t.match(disk.data(ledger), { isStamped: false, isReplaced: true });
+    disk.disown();
+    t.equal(disk.data(ledger)?.isReplaced, false, 'a copy was requested');
   });
+
+t.test('a promotion counts only if its timeline begins at the elected position', async (t) => {
+  const { disk, ledger, datadir } = claimed(t);
+  const lineage = [{ term: ledger.promised, begin: 0x3000060 }];
+  const elected = { ...ledger, lineage, opening: { timeline: 1, resumes: false } };
+  const isStampedAfter = (fork: string): boolean | undefined => {
+    put(datadir, { 'pg_wal/00000002.history': `1\t${fork}\tno recovery target specified\n` });
+    return disk.data(elected)?.isStamped;
+  };
+  t.same(['0/3000060', '0/3000028'].map(isStampedAfter), [true, false]);
+});
+
+t.test('a reserved timeline is not the newest, and stays only below a later one', async (t) => {
+  const layout = { datadir: put(t.testdir(), { 'pg_wal/00000002.history': '1\t0/1\t' }), bindir: '', config: '' };
+  for (const timeline of [2, 3, 5]) reserveTimeline(layout, timeline);
+  t.equal(newestTimeline(layout), 2);
+  put(layout.datadir, { 'pg_wal/00000004.history': '1\t0/1\t' });
+  releaseTimelines(layout);
+  t.same(readdirSync(join(layout.datadir, 'pg_wal')).sort(), [
+    '00000002.history',
+    '00000003.history',
+    '00000004.history',
+  ]);
+});
+
+t.test('the copy of a configuration has the included files in their places', async (t) => {
+  const root = put(t.testdir(), {
+    'main.conf':
+      "a = 1\nINCLUDE = 'it''s.conf' # note\n#include 'b.conf'\ninclude_if_exists 'none'\ninclude_dir 'conf.d'\nz = 1",
+    "it's.conf": 'b = 1',
+    'conf.d/2.conf': "include '../other'",
+    'conf.d/1.conf': 'c = 1',
+    'conf.d/3.conf.old': 'x = 1',
+    'conf.d/.4.conf': 'x = 1',
+    other: "d = '$&'",
+  });
+  t.same(flatten(join(root, 'main.conf')).match(/^[^#\n].*/gm), ['a = 1', 'b = 1', 'c = 1', "d = '$&'", 'z = 1']);
+});
+
+t.test("a rewind and a copy keep the node's own files, and none of the database", async (t) => {
+  const own = ['log/a.log', 'pg_log/a.log', 'server.crt', 'pg_hba.conf', 'postgresql.auto.conf'];
+  const shared = ['PG_VERSION', 'base/1/1', 'pg_xact/0000', 'backup_label', 'metronome.stamp', 'standby.signal'];
+  const names = [...own, ...shared];
+  const fill = (directory: string, text: string) =>
+    put(directory, Object.fromEntries(names.map((name) => [name, text])));
+  const kept = (directory: string) => names.filter((name) => readFileSync(join(directory, name), 'utf8') === 'own');
+  const root = t.testdir();
+  const datadir = fill(join(root, 'data'), 'own');
+  await copyOwn(datadir, fill(join(root, 'copy'), 'theirs'));
+  t.same(kept(join(root, 'copy')), own);
+  // The first rewind is interrupted.
+  for (let count = 0; count < 2; count++) {
+    moveOut(datadir, join(root, 'shelter'));
+    fill(datadir, 'theirs');
+  }
+  await moveBack(join(root, 'shelter'), datadir);
+  t.same(kept(datadir), own);
+});
+
+t.test('a ledger with a replaced database and an unfinished promotion opens', async (t) => {
+  const { disk } = claimed(t);
+  const fixture = join(repository(import.meta.dirname), 'test/golden/stores/postgresql-ledger-1-opening.json');
+  copyFileSync(fixture, join(disk.home, 'ledger.json'));
+  t.match(disk.ledger(), { replaces: String, opening: { timeline: 3, resumes: true } });
+});

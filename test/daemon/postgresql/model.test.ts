@@ -106,6 +106,53 @@ t.test("a failover ends although the standbys' limits are lower than the lost pr
   t.ok(recover(world), describe(world));
 });
 
+t.test('a cleanly stopped primary starts as a primary, unless another node has begun an election', async (t) => {
+  const { world, first, second, third } = threeNodes();
+  for (const node of world.nodes) node.stop();
+  for (const node of world.nodes) node.isStarted = true;
+  world.taken.clear();
+  t.equal(recover(world), first);
+  t.same([world.taken.has('resume'), world.taken.has('promote')], [true, false]);
+  first.stop();
+  recover(world);
+  for (const node of [second, third]) node.crash();
+  for (const node of world.nodes) node.isStarted = true;
+  world.taken.clear();
+  t.ok(recover(world));
+  t.notOk(world.taken.has('resume'));
+});
+
+for (const database of [undefined, 'upgraded'])
+  t.test(
+    `${database ?? 'restored'} data waits until the operator names it, and then replaces the others`,
+    async (t) => {
+      const { world, second } = threeNodes();
+      world.asksForCopies = false;
+      restart(second);
+      const wal = [0, -1];
+      const files = { database: database ?? second.files?.database ?? '', wal, consistentAt: 0 };
+      second.files = { ...files, isStamped: false, isReplaced: true };
+      recover(world);
+      t.same([second.files.wal, second.server], [[0, -1], undefined]);
+      second.acceptedLoss = /accept-loss (\S+)$/.exec(second.standing().reason ?? '')?.[1];
+      world.nodes.forEach(restart);
+      world.acknowledged = [];
+      t.equal(recover(world), second, describe(world));
+      t.ok(world.nodes.every((node) => startsWith(node.files?.wal ?? [], [0, -1])));
+    },
+  );
+
+t.test('initial_primary has no effect once any node has had a ledger', async (t) => {
+  const { world, third } = threeNodes();
+  for (const node of world.nodes) {
+    restart(node);
+    node.reinstall();
+  }
+  third.wasFounded = true;
+  t.equal(recover(world), undefined);
+  for (const node of world.nodes) t.match(node.standing().reason, /initial_primary has no effect.*accept-loss/);
+});
+
 t.test('a leftover initial_primary does not promote a reinstalled node', async (t) => {
   const { world, first, second, third } = afterBlackout();
   first.reinstall();
