@@ -75,7 +75,7 @@ async function runPart(session: Session, part: ScriptPart, state: ScriptState): 
       await abandon(session, isLast, state);
       return status;
     }
-    state.hasCommitted ||= session.change.hasCommitted === true;
+    state.hasCommitted ||= session.change.has('changed');
     if (!result.ok) state.status = Math.max(state.status, status);
     if (result.quits) return Math.max(state.status, result.status);
   }

@@ -131,14 +131,12 @@ function levelHelp(level: Level): LevelHelp {
 }
 
 /** Help as text, ending in a newline. */
-export function helpText(help: Help, paint: Paint, isOnTerminal = false): string {
+export function helpText(help: Help, paint: Paint): string {
   switch (help.kind) {
     case 'command':
       return commandText(help, paint);
-    case 'level': {
-      const layout = isOnTerminal ? HELP_LAYOUTS[help.name] : undefined;
-      return layout ? tasksText(help, layout, paint) : levelText(help, paint);
-    }
+    case 'level':
+      return levelText(help, paint);
     case 'topic':
       return `${paint.help.topic(help.summary)}\n\n${paragraphs(help.text)}\n`;
     case 'topics':
@@ -146,6 +144,12 @@ export function helpText(help: Help, paint: Paint, isOnTerminal = false): string
     case 'matches':
       return matchesText(help, paint);
   }
+}
+
+/** A terminal gets the help of a large level by task. */
+export function terminalHelpText(help: Help, paint: Paint): string {
+  const layout = help.kind === 'level' && HELP_LAYOUTS[help.name];
+  return layout ? tasksText(help, layout, paint) : helpText(help, paint);
 }
 
 function commandText({ summary, help, usage, aliases, examples, needsLive }: CommandHelp, paint: Paint): string {

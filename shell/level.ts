@@ -14,12 +14,16 @@ export interface Message {
   /** For a finding of verification: its code, and the id of its object. */
   readonly code?: string | undefined;
   readonly object?: string | undefined;
+  /** Absent if everybody gets it. */
+  readonly only?: 'terminal' | 'program';
 }
 
 /** A command's result, before rendering. */
 export interface CommandResult<Value = unknown> {
   /** Plain data: the `result` of `-o json`. */
   readonly value?: Value;
+  /** The text that a terminal gets instead of the value's. */
+  readonly onTerminal?: (() => string | Promise<string>) | undefined;
   readonly messages?: readonly Message[];
   readonly failed?: boolean;
   /** Why it failed, if it did and no reported CibError or tool says so. */
@@ -34,6 +38,8 @@ export interface CommandResult<Value = unknown> {
   readonly acceptsInterruption?: boolean;
   /** With --wait or --follow, the command fails unless these goals are met once the cluster is idle. */
   readonly goals?: readonly Goal[];
+  /** The verdict requires these primitives to run, also those that the line does not change. */
+  readonly declared?: readonly string[];
 }
 
 /** Renderers for a result. By default, a string prints as it is, a list one item per line, and XML by its shape. */

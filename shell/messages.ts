@@ -14,11 +14,28 @@ export class MessageSink {
   errors: string[] = [];
   /** The running command prints data, which is not searched for secrets. */
   printsData = false;
+  /** The messages of the line being run, by their text. */
+  private said = new Map<string, Message>();
   private heldWarnings: string[] | undefined;
 
-  constructor(private readonly session: Pick<Session, 'console' | 'isOnTerminal' | 'narrate' | 'isPreviewing'>) {}
+  constructor(private readonly session: Pick<Session, 'console' | 'audience' | 'narrate' | 'isPreviewing'>) {}
 
-  add({ level, text, code, object }: Message): void {
+  beginLine(): void {
+    this.command = '';
+    this.errors = [];
+    this.said = new Map();
+  }
+
+  hasFound(code: string): boolean {
+    return [...this.said.values()].some((each) => each.code === code);
+  }
+
+  /** A line gives each warning once. */
+  add(message: Message): void {
+    const { level, text, code, object, only } = message;
+    if (only !== undefined && (only === 'terminal') !== this.session.audience.isOnTerminal) return;
+    if (level === 'warning' && this.said.has(text)) return;
+    this.said.set(text, message);
     if (level === 'error') this.errors.push(text);
     // A command reports what it has done, but a dry run does nothing.
     if (level === 'info' && this.session.isPreviewing) return;
@@ -37,9 +54,21 @@ export class MessageSink {
     else this.session.console.err(`${label}: ${line}${text}\n`);
   }
 
+  hint(text: string): void {
+    if (this.session.audience.isOnTerminal) this.session.narrate(text);
+  }
+
+  /** An addition to output that scripts parse. A terminal gets the paragraph, and a pipe's stderr or a document the message. */
+  addBeside(message: Message, paragraph?: string): void {
+    const { audience, console } = this.session;
+    if (audience.isOnTerminal && paragraph !== undefined) console.out(`\n${paragraph}\n`);
+    else if (audience.isOnTerminal || this.answer || message.level !== 'info') this.add(message);
+    else console.err(`INFO: ${message.text}\n`);
+  }
+
   /** On a terminal, delay warnings until after the plan, which could push them off the screen. An error ends the delay. */
   holdWarnings(): void {
-    if (this.session.isOnTerminal) this.heldWarnings ??= [];
+    if (this.session.audience.isOnTerminal) this.heldWarnings ??= [];
   }
 
   releaseWarnings(): void {

@@ -62,13 +62,13 @@ export async function runCommand(
   session.debug(`running ${session.command}`);
   const path = ['crm', ...session.command.split('.')];
   const { change } = session;
-  change.effect = effect;
+  change.add({ kind: 'began', effect });
   const result = await runAndShow(session, command, input, effect);
   const texts = typed.map(({ text }) => text);
   if (!result.failed && !result.status && !session.previews) reportSuccess(path, texts);
-  if (!result.failed && effect === 'edits') change.editedLevel = session.level.name;
-  change.written = { ...change.written, goals: result.goals };
-  if (result.goals?.length && change.hasCommitted && !session.previews)
+  const edited = !result.failed && effect === 'edits' ? session.level.name : undefined;
+  change.add({ kind: 'ended', edited, wants: { goals: result.goals, declared: result.declared } });
+  if (result.goals?.length && change.has('changed') && !session.previews)
     await (await import('./change/deferred.js')).warnOfDeferred(session, result.goals);
   return result;
 }
@@ -140,7 +140,7 @@ export async function noteEditAttempt({ env, level, previews }: Session): Promis
 async function help(session: Session, command: Command, words: readonly Word[]): Promise<void> {
   const { commandHelp, helpText } = await import('./help.js');
   const value = (await command.helpOn?.(words.map(({ text }) => text))) ?? commandHelp(command);
-  if (!session.answer) session.unmaskedConsole.out(helpText(value, session.console.paint, session.isOnTerminal));
+  if (!session.answer) session.unmaskedConsole.out(helpText(value, session.console.paint));
   else await storeResult(session, session.answer, { output: HELP_OUTPUT }, value);
 }
 

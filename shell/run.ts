@@ -1,6 +1,8 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
 import { reasonOfExit } from './answer/reason.js';
-import { EXIT_FAILED_CHANGE, failedChange, type LineChange, reportingOf, safeguardOf } from './change/options.js';
+import { audienceOf } from './audience.js';
+import { EXIT_FAILED_CHANGE, failedChange, reportingOf, safeguardOf } from './change/options.js';
+import { LineChange } from './change/steps.js';
 import { redirected } from './console.js';
 import { onlyReports } from './effect.js';
 import { looksLikeOption, OptionScanner } from './grammar/take-options.js';
@@ -48,16 +50,20 @@ export async function runLine(session: Session, typed: string, printWhen: PrintW
   if (text === '' || text.startsWith('#')) return DONE;
   session.effect = 'edits';
   session.lineOptions = undefined;
+  session.lineAudience = undefined;
   const line = await readLine(session, text);
   const { options, given, path } = line;
   // An option can stand between the name of a secret and its value.
   if (options && given) session.mask.addLine([...path, ...given.words].map((word) => word.text).join(' '));
   session.lineOptions = options;
+  const audience = audienceOf(session);
+  session.lineAudience = audience;
   try {
     return await printing(session, line, printWhen);
   } finally {
     // A cancelled line can end after the next one has begun.
     if (session.lineOptions === options) session.lineOptions = undefined;
+    if (session.lineAudience === audience) session.lineAudience = undefined;
   }
 }
 
@@ -118,16 +124,16 @@ export async function answer(
 
 /** Run an action, and then wait for the change that it has made, or follow it, as the options say. */
 export async function concluded(session: Session, action: () => Promise<LineResult>): Promise<LineResult> {
-  const change: LineChange = {};
+  const change = new LineChange();
   session.change = change;
   try {
     const line = await action();
-    const result = !line.ok && change.isAwaited ? failedChange(session, line) : line;
-    if (!change.hasCommitted || reportingOf(session) === undefined) return result;
+    const result = !line.ok && change.has('awaited') ? failedChange(session, line) : line;
+    if (!change.has('changed') || (reportingOf(session) === undefined && !session.audience.isOnTerminal)) return result;
     throwIfInterrupted();
     return await (await import('./change/conclude.js')).conclude(session, result);
   } finally {
-    if (change.log) await (await import('./change/log.js')).closeLog(change);
+    if (change.watch) await (await import('./change/log.js')).closeLog(change.watch.log);
   }
 }
 
@@ -189,9 +195,8 @@ async function executeWords(session: Session, line: Line): Promise<LineResult> {
   const { line: text, command } = line;
   const { level, isConfiguring } = session;
   const depth = session.stack.length;
-  session.messages.command = '';
+  session.messages.beginLine();
   session.commandArguments = () => recordedArguments(line);
-  session.messages.errors = [];
   session.wasConfiguring = isConfiguring;
   session.dropStaleWorkspace();
   session.mayBeStale = true;
@@ -199,7 +204,7 @@ async function executeWords(session: Session, line: Line): Promise<LineResult> {
   session.mayBeStale = false;
   if (result?.failed && /:\d+(\s|$)/.test(text))
     await (await import('./complete/correct.js')).explainInstance(session, text);
-  if (result?.failed && session.isOnTerminal)
+  if (result?.failed && session.audience.isOnTerminal)
     await session.withEffect('reads', async () =>
       (await import('./complete/correct.js')).correct(session, level, text),
     );
@@ -241,9 +246,9 @@ function keepsStaged(session: Session, isLeftStaged: boolean): boolean {
 
 /** Completes the messages and the document of a line that has failed, perhaps only in the commit after its command. */
 async function completeFailure(session: Session, command: Command | undefined): Promise<void> {
-  const { answer, change, env } = session;
+  const { answer, env } = session;
   if (env['CIB_shadow']) (await import('./levels/cib/shadow.js')).warnOfMissingCopy(session);
-  answer?.failWith(reasonOfExit(change.toolStatus));
+  answer?.failWith(reasonOfExit(answer.toolStatus));
   if (command?.ifRejected && answer?.value !== undefined)
     await show(session, command, { value: command.ifRejected(answer.value) });
 }

@@ -12,7 +12,8 @@ import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import { withoutDomain } from '../lib/os/net/host-name.js';
 import type { AnswerBuilder } from './answer/answer.js';
-import type { LineChange } from './change/options.js';
+import { type Audience, audienceOf } from './audience.js';
+import { LineChange } from './change/steps.js';
 import { connect } from './connection.js';
 import { type Console, maskedConsole, redirectedConsole } from './console.js';
 import type { Draft } from './drafts/draft.js';
@@ -106,7 +107,7 @@ export class Session implements SetupContext {
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
   mayBeStale = false;
   /** What the current line has done to the cluster. */
-  change: LineChange = {};
+  change = new LineChange();
   /** The current line was given inside `configure`, as opposed to entering it. */
   wasConfiguring = false;
   /** The arguments of the command being run, as the cluster's journal records them. */
@@ -115,6 +116,8 @@ export class Session implements SetupContext {
   private processOptions: ShellOptions;
   /** crm's options that the current line gives. */
   lineOptions: LineOptions | undefined;
+  /** Absent between lines. */
+  lineAudience: Audience | undefined;
   /** That of the running command. Between commands, crm commits staged edits and follows changes. */
   effect: Effect = 'edits';
   /** Present in a dry run. */
@@ -475,6 +478,11 @@ export class Session implements SetupContext {
     this.narrateUnmasked(this.mask.hide(text));
   }
 
+  /** Print text that only a reader at a terminal needs. */
+  hint(text: string): void {
+    this.messages.hint(text);
+  }
+
   narrateUnmasked(text: string): void {
     const { out, err, aside = out } = this.unmaskedConsole;
     (this.options.format === 'text' ? aside : err)(text);
@@ -484,14 +492,11 @@ export class Session implements SetupContext {
     return askYesOrNo(this, question);
   }
 
-  /** Output is text for a terminal, so it may differ from what scripts parse. */
-  get isOnTerminal(): boolean {
-    return this.console.rows !== undefined && this.options.format === 'text';
+  get audience(): Audience {
+    return this.lineAudience ?? audienceOf(this);
   }
 
-  /** Whether questions are answered. With `--no` that needs no prompt, so the output may go to a pipe. */
   get canAsk(): boolean {
-    const { ask, isTyped = false } = this.console;
-    return this.prompter !== undefined || ask !== undefined || (this.options.no && isTyped);
+    return this.audience.canAsk;
   }
 }

@@ -7,17 +7,24 @@ import type { Session } from './session.js';
 export async function show(
   session: Session,
   command: Pick<Command, 'render' | 'output'>,
-  { messages = [], value }: CommandResult,
+  { messages = [], value, onTerminal }: CommandResult,
 ): Promise<void> {
   for (const message of messages) session.tell(message);
   if (value !== undefined && session.options.format === 'text') {
-    const text = command.render?.text?.(value, session) ?? (Array.isArray(value) ? linesText(value) : String(value));
-    await print(session, text);
+    const plain = (): string =>
+      command.render?.text?.(value, session) ?? (Array.isArray(value) ? linesText(value) : String(value));
+    await print(session, await inForm(session, plain, onTerminal));
     const note = command.render?.note?.(value);
     if (note) session.console.err(note);
   } else if (value !== undefined && session.answer) await storeResult(session, session.answer, command, value);
   if (!session.previews?.hasRun) session.messages.releaseWarnings();
 }
+
+export const inForm = async (
+  { audience }: Session,
+  plain: () => string,
+  onTerminal: CommandResult['onTerminal'],
+): Promise<string> => (audience.isOnTerminal && onTerminal ? onTerminal() : plain());
 
 export async function storeResult(
   session: Session,

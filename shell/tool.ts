@@ -35,7 +35,7 @@ export async function runTool(
   const { runEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
   const run = await runEmbedded(embedder(session, name, given), name, args);
-  session.change.toolStatus = run.status;
+  if (session.answer) session.answer.toolStatus = run.status;
   return run;
 }
 
@@ -49,7 +49,7 @@ export async function askTool(
   const { askEmbedded } = await import('../tools/embedded.js');
   session.debug(`${name} ${args.join(' ')}`);
   const { status, elements, errorOutput, errors } = await askEmbedded(embedder(session, name, given), name, args);
-  session.change.toolStatus = status;
+  if (session.answer) session.answer.toolStatus = status;
   return { status, elements, errorOutput: linesOf([errorOutput, ...errors]) };
 }
 
@@ -115,10 +115,9 @@ export async function showEach(
   name: string,
   lines: readonly (readonly string[])[],
 ): Promise<boolean> {
-  let failedStatus: number | undefined;
-  for (const args of lines) {
-    if (!(await showTool(session, name, args))) failedStatus ??= session.change.toolStatus;
-  }
-  if (failedStatus !== undefined) session.change.toolStatus = failedStatus;
-  return failedStatus === undefined;
+  const { answer } = session;
+  const failures: (number | undefined)[] = [];
+  for (const args of lines) if (!(await showTool(session, name, args))) failures.push(answer?.toolStatus);
+  if (answer && failures.length > 0) answer.toolStatus = failures[0];
+  return failures.length === 0;
 }

@@ -33,7 +33,7 @@ export async function waiterOf(session: Session): Promise<Waiter> {
  */
 export async function idleCluster(session: Session, orUntil = (_: Cluster): boolean => false): Promise<Cluster> {
   const { waitForIdle } = await import('../lib/waiting/waiting.js');
-  session.change.isAwaited ||= session.change.hasCommitted === true;
+  if (session.change.has('changed')) session.change.add({ kind: 'awaited' });
   const wait = async (client: CibClient) => waitForIdle(client, await waiterOf(session), { needsDc: true, orUntil });
   if (!session.env['CIB_shadow']) return wait(await session.cib());
   return (await import('./levels/cib/shadow.js')).withCluster(session, wait);

@@ -20,6 +20,7 @@ import {
   unmet,
 } from '../services/unmet.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../waiting/waiting.js';
+import { balanceOf, undoHelps } from './balance.js';
 import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
 import { barredAmong } from './outages.js';
@@ -201,10 +202,13 @@ export class Follower {
     const probes = log.results.filter(
       (each) => expected.probed.has(each.resource) && (each.found || expected.reprobed.has(each.resource)),
     );
+    const isBroken = (hasFailed || isTimeout) && overwritten.length === 0 && undoHelps(expected, judgement);
     const stillDown = unmet(cluster, suspects.map(toRun)).outages;
     return {
       ...this.summary(verdict),
-      ...(outages.length > 0 && { outages: idsOf(outages), undo: undefined }),
+      ...balanceOf(expected, cluster),
+      ...(isBroken && this.undo && { undo: this.undo }),
+      ...(outages.length > 0 && { outages: idsOf(outages) }),
       ...(waiting.length > 0 && { waits: waitsOf(waiting, cluster) }),
       ...(expected.probed.size > 0 && { found: foundByProbes(expected.before, probes) }),
       failures: await this.quoted(failures),
@@ -252,11 +256,8 @@ export class Follower {
     };
   }
 
-  private summary(
-    verdict: Outcome['verdict'],
-  ): Pick<Outcome, 'verdict' | 'revision' | 'nodes' | 'actions' | 'undo' | 'fenced'> {
+  private summary(verdict: Outcome['verdict']): Pick<Outcome, 'verdict' | 'revision' | 'nodes' | 'actions' | 'fenced'> {
     const { revision } = this;
-    const undo = verdict !== 'as-planned' && verdict !== 'elsewhere' && this.undo;
     const nodes = [...this.expected.absent, ...this.expected.joining];
     return {
       verdict,
@@ -264,7 +265,6 @@ export class Follower {
       ...(nodes.length > 0 && { nodes }),
       actions: [...this.actions],
       ...this.fencings(),
-      ...(undo && { undo }),
     };
   }
 

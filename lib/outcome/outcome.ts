@@ -59,13 +59,16 @@ export const OUTCOME_OUTPUT = object(
     found: maybe(
       list('state', text(), 'After a cleanup or refresh: what the probes found, if the cluster had recorded otherwise'),
     ),
+    cleared: maybe(actions('The failures that were recorded before the change, and no longer are')),
+    repaired: maybe(list('service', text(), 'The services that were down before the change, and run now')),
+    down: maybe(list('service', text(), 'All services that are down at the verdict, for whatever reason')),
     outages: maybe(
       list('resource', text(), 'If the change itself has worked: what `apply` wants running, and is down'),
     ),
     fenced: maybe(list('node', text(), 'The nodes that were fenced meanwhile')),
     earlierFailures: actions('Not counted'),
     unrelatedFailures: actions('Not counted'),
-    undo: maybe(text('The command that undoes a change that has failed')),
+    undo: maybe(text('The command that undoes a failed change, if that would repair what it has broken')),
     trial: maybe(TRIAL_END),
   },
   'What the cluster did about the change, with --follow, --rollback-on-failure or --wait',
@@ -124,11 +127,14 @@ const HEADINGS: Readonly<Record<Outcome['verdict'], string>> = {
 /** A heading, and indented details. */
 export function verdictLines(outcome: Outcome): string[] {
   const { failures, problems, deviations, earlierFailures, unrelatedFailures, undo } = outcome;
+  const { found = [], cleared = [], repaired = [], down = [] } = outcome;
   const fenced = outcome.fenced?.map(fencedText) ?? [];
   const named = (label: string, results: readonly ActionResult[]): string[] =>
     results.length > 0 ? [`${label} (not counted): ${operationsText(results)}`] : [];
   const details = [
-    ...shortened(outcome.found ?? []),
+    ...shortened(found),
+    ...(cleared.length > 0 ? [`cleared the failed ${operationsText(cleared)}`] : []),
+    ...(repaired.length > 0 ? [`running again: ${firstOf(repaired, MAX_NAMED)}`] : []),
     ...failureLines(failures),
     ...problems,
     ...shortened(outcome.waits?.map(waitText) ?? []),
@@ -136,20 +142,27 @@ export function verdictLines(outcome: Outcome): string[] {
     ...shortened(deviations.filter((line) => !fenced.includes(line))),
     ...named('failed before the change', earlierFailures),
     ...named('failed meanwhile', unrelatedFailures),
-    ...(undo ? [`to undo the change: ${undo}`] : []),
   ];
+  const words = new Set(
+    [...problems, ...(outcome.waits?.flatMap(({ resources }) => resources) ?? [])].flatMap((line) =>
+      line.split(/[\s,:`]+/),
+    ),
+  );
+  const isIdleProbe =
+    outcome.found && details.length === 0 && outcome.actions.every(({ action }) => action === 'monitor');
+  if (isIdleProbe) details.push('the probes found no change');
+  if (down.some((id) => !words.has(id))) details.push(`down now: ${firstOf(down, MAX_NAMED)}`);
+  if (undo) details.push(`to undo the change: ${undo}`);
   return [headingOf(outcome), ...details.map(indented)];
 }
 
-function headingOf({ verdict, revision, actions, outages, found, fenced, nodes }: Outcome): string {
+function headingOf({ verdict, revision, actions, outages, found, cleared, fenced, nodes }: Outcome): string {
   if (nodes) return `The command ${HEADINGS[verdict].replace('written', 'carried out')}.`;
   const subject = revision ? `Change ${revision}` : 'The change';
-  if (found?.length && hasWorked({ verdict })) return 'The probes found another state than the cluster had recorded.';
-  if (found && verdict === 'as-planned' && actions.every(({ action }) => action === 'monitor'))
-    return 'The probes found no change.';
+  if (found?.length && verdict === 'elsewhere') return `${subject} has worked.`;
   if (outages)
     return `${revision ? `${subject} has worked` : 'Nothing was changed'}, but not all resources of the files are running.`;
-  const isEmpty = verdict === 'as-planned' && !revision && actions.length === 0 && !fenced;
+  const isEmpty = verdict === 'as-planned' && !revision && actions.length === 0 && !(fenced || found || cleared);
   return isEmpty ? 'Nothing was left to do.' : `${subject} ${HEADINGS[verdict]}.`;
 }
 

@@ -18,7 +18,8 @@ export async function verdictOf(follower: Follower, checks: Checks, trial?: Tria
     ...outcome,
     verdict,
     problems: [problem, ...outcome.problems],
-    undo: follower.undo,
+    // The operator's probe has failed.
+    ...(verdict === 'failed' && { undo: follower.undo }),
   });
   let outcome = await follow(trial?.deadlines?.actions);
   if (hasWorked(outcome) && (soakMs > 0 || probe) && !context.isInterrupted?.()) {

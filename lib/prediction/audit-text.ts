@@ -227,19 +227,19 @@ export const assumptionsText = (assumptions: readonly string[]): string =>
     [...new Set(assumptions)].map((text) => `  ${text}`),
   );
 
-/** @param isOnTerminal names services; a pipe gets primitives and groups */
+/** @param namesServices instead of primitives and groups */
 export function auditDetails(
   consequences: readonly Consequence[],
   cib: Element,
   isFull: boolean,
-  isOnTerminal = false,
+  namesServices = false,
 ): string {
   const doubled = consequences.filter(({ twice }) => twice.length > 0);
   const outages = consequences.filter((each) => each.twice.length === 0 && isHarmful(each) && !harmsOnlyPinned(each));
   const pinned = consequences.filter(harmsOnlyPinned);
   const recovered = consequences.filter((each) => !isHarmful(each));
   const assumptions = assumptionsText(consequences.flatMap((each) => each.assumptions));
-  const services = isOnTerminal ? serviceIndex(cib) : undefined;
+  const services = namesServices ? serviceIndex(cib) : undefined;
   const sorted = [...doubled, ...outages, ...pinned, ...recovered];
   if (isFull) return sorted.map((each) => consequenceText(each, services)).join('') + assumptions;
   const names = services ?? groupIndex(cib);

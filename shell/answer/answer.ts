@@ -28,6 +28,8 @@ export class AnswerBuilder {
   changed: boolean | undefined;
   /** The line has written a change that did not work. */
   isFailedChange = false;
+  /** The exit status of the line's last tool, which explains a failure that has no other cause. */
+  toolStatus: number | undefined;
   /** Why a change of this line may still be lost. */
   unstored: string | undefined;
   /** A write of this line has failed, but may be in effect. */

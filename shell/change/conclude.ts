@@ -19,25 +19,27 @@ import { verdictAt, verdictOf } from '../../lib/outcome/verdict.js';
 import { withOwnInterruption } from '../interruption.js';
 import { warnIfRestricted } from '../levels/schedule.js';
 import { report } from '../report.js';
+import { linesText } from '../result.js';
 import type { LineResult } from '../run.js';
 import type { Session } from '../session.js';
 import { awaitGoals } from '../wait.js';
 import { closeLog, openLog } from './log.js';
-import { EXIT_FAILED_CHANGE, failedChange, type LineChange, reportingOf } from './options.js';
+import { EXIT_FAILED_CHANGE, failedChange, reportingOf } from './options.js';
 import { followAtPrompt } from './prompt.js';
 import { checksOf, followerContext, paintedLines, showAction, showPlan, showRevision } from './reporting.js';
+import type { LineChange } from './steps.js';
 
 export async function conclude(session: Session, line: LineResult): Promise<LineResult> {
   const { change } = session;
   try {
     // A trial has to end, even if its command failed afterwards.
-    const isDue = line.ok || (session.options.rollbackOnFailure && change.written?.version);
+    const isDue = line.ok || (session.options.rollbackOnFailure && change.written.version);
     const status = isDue ? await reportOn(session, change) : 0;
     return status === 0 ? line : failedChange(session, line);
   } catch (error) {
     if (!(error instanceof CibError)) throw error;
     report(session, error);
-    const isWritten = change.written?.version && reportingOf(session) !== 'prompt';
+    const isWritten = change.written.version && reportingOf(session) !== 'prompt';
     return isWritten ? failedChange(session, line) : { ...line, ok: false, status: 1 };
   }
 }
@@ -46,12 +48,12 @@ export async function conclude(session: Session, line: LineResult): Promise<Line
 async function reportOn(session: Session, change: LineChange): Promise<number> {
   const reporting = reportingOf(session);
   if (reporting === 'prompt') await followAtPrompt(session, change).catch(ignoreCibError);
-  if (reporting === undefined || reporting === 'wait') showRevision(session, change.written);
-  if (reporting === 'wait') return (await waitAndJudge(session, change)) ? 0 : EXIT_FAILED_CHANGE;
+  else if (reporting === undefined || (reporting === 'wait' && change.has('settled')))
+    showRevision(session, change.written);
+  else if (reporting === 'wait') return (await waitAndJudge(session, change)) ? 0 : EXIT_FAILED_CHANGE;
   if (reporting !== 'follow') return 0;
-  await openLog(session);
-  if (!isSuccess(await followToEnd(session, change, change.log as ResultLog))) return EXIT_FAILED_CHANGE;
-  return !session.options.wait || (await awaitGoals(session, change.written?.goals)) ? 0 : EXIT_FAILED_CHANGE;
+  if (!isSuccess(await followToEnd(session, change, (await openLog(session)) as ResultLog))) return EXIT_FAILED_CHANGE;
+  return !session.options.wait || (await awaitGoals(session, change.written.goals)) ? 0 : EXIT_FAILED_CHANGE;
 }
 
 /**
@@ -59,15 +61,15 @@ async function reportOn(session: Session, change: LineChange): Promise<number> {
  * ends at once, and leaves the rollback to the cluster.
  */
 function followToEnd(session: Session, change: LineChange, log: ResultLog): Promise<Outcome> {
-  if (!session.options.rollbackOnFailure || !change.written?.version || isInLibrary())
+  if (!session.options.rollbackOnFailure || !change.written.version || isInLibrary())
     return follow(session, change, log);
   let isInterrupted = false;
   let following: Promise<Outcome> | undefined;
   // The log must outlive the interruption.
-  change.log = undefined;
+  change.watch = undefined;
   const act = (): Promise<Outcome> => {
     following = withoutSignalHandlers(() => follow(session, change, log, () => isInterrupted));
-    return following.finally(() => closeLog({ log }));
+    return following.finally(() => closeLog(log));
   };
   return withOwnInterruption(act, async () => {
     isInterrupted = true;
@@ -87,10 +89,11 @@ async function follow(
     if (!answer) session.narrate(lines.map((text) => `${text}\n`).join(''));
   };
   const printVerdict = (outcome: Outcome): void => print(paintedLines(session, outcome, verdictLines(outcome)));
-  const follower: Follower = await Follower.of(log, change.written ?? {}, {
+  const follower: Follower = await Follower.of(log, change.written, {
     ...(await followerContext(session, log)),
     isInterrupted,
-    onAction: (action) => (session.isOnTerminal ? showAction(session, action, follower) : print([actionText(action)])),
+    onAction: (action) =>
+      session.audience.progress ? showAction(session, action, follower) : print([actionText(action)]),
   });
   await warnIfRestricted(session, log.client);
   if (!answer) showPlan(session, change, follower);
@@ -121,18 +124,23 @@ async function follow(
  * Waits until the whole cluster is idle.
  * @returns whether the change has worked, and has reached its goals
  */
-async function waitAndJudge(session: Session, { log, written = {} }: LineChange): Promise<boolean> {
+async function waitAndJudge(session: Session, { watch, written }: LineChange): Promise<boolean> {
+  const log = watch?.log;
   // `awaitGoals` reports the goals.
   const follower =
     log && (await Follower.of(log, written, await followerContext(session, log), []).catch(ignoreCibError));
-  let isGood = true;
+  let outcome: Outcome | undefined;
   const hasReached = await awaitGoals(session, written.goals, async (cluster, isTimeout) => {
     if (!follower) return;
-    const outcome = await verdictAt(follower, cluster, isTimeout);
-    isGood = isSuccess(outcome);
+    outcome = await verdictAt(follower, cluster, isTimeout);
     session.answer?.attach('outcome', outcome, OUTCOME_OUTPUT);
-    if (outcome.verdict !== 'as-planned') session.say(isGood ? 'warning' : 'error', verdictLines(outcome).join('\n'));
+    if (outcome.verdict !== 'as-planned')
+      session.say(isSuccess(outcome) ? 'warning' : 'error', verdictLines(outcome).join('\n'));
     else for (const wait of outcome.waits ?? []) if (!wait.requested) session.say('warning', waitText(wait));
   });
-  return hasReached && isGood;
+  const isPlanned = outcome?.verdict === 'as-planned';
+  if (outcome && isPlanned && hasReached)
+    session.hint(linesText(paintedLines(session, outcome, verdictLines({ ...outcome, waits: undefined }))));
+  else if (!outcome || isPlanned) showRevision(session, written);
+  return hasReached && (!outcome || isSuccess(outcome));
 }

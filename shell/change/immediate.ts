@@ -4,21 +4,18 @@ import { CibError } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import type { FindingCode } from '../../lib/editing/checks.js';
 import type { Operation, Remark } from '../../lib/editing/operations.js';
-import type { Change, Committed, Reviewer, TransactionSettings } from '../../lib/editing/transaction.js';
+import type { Change, Committed, TransactionSettings } from '../../lib/editing/transaction.js';
 import type { Edits, Workspace } from '../../lib/editing/workspace.js';
 import { secretNames } from '../levels/secrets.js';
-import { impactTextFor } from '../plan/impact-text.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
-import { commitObserved } from './commit.js';
-import { Consent, type Intent } from './consent.js';
+import { commitReviewed } from './commit.js';
+import type { Intent } from './consent.js';
 import { isGuarded, trialTime } from './options.js';
-import { isHarmful, questionAbout } from './question.js';
-import { cancelled } from './review.js';
+import type { Review } from './review.js';
 import { checkSettings, impactInShadow } from './settings.js';
 
-export interface Immediate {
-  readonly intents?: readonly Intent[] | undefined;
+export interface Immediate extends Pick<Review, 'intents' | 'question' | 'needsConsent'> {
   /** The command has shown a plan of its own, and asked. */
   readonly isApproved?: boolean;
   /** The objects that the command names. What happens to others is a side effect. */
@@ -102,8 +99,7 @@ export async function refuseFaulty(session: Session, operation: Operation, resol
 
 /** Reports the problems that the change adds, and is refused by its errors. */
 export async function commitNow(session: Session, source: Edits | Change, options: Immediate = {}): Promise<Committed> {
-  const { commandChecks, standing } = await import('../../lib/editing/checks.js');
-  const { verificationFailed } = await import('../../lib/editing/transaction.js');
+  const { commandChecks } = await import('../../lib/editing/checks.js');
   const { now, gateEnv: env } = session;
   const { force } = session.options;
   const client = await session.cib();
@@ -118,36 +114,14 @@ export async function commitNow(session: Session, source: Edits | Change, option
     impactOf: isShadow ? impactInShadow(session) : undefined,
     ...options.settings,
   };
-  const reviewer: Reviewer = {
-    verified({ findings, refusals }) {
-      session.change.findings = findings.map(({ code }) => code);
-      const errors = standing(refusals, force);
-      for (const each of findings) session.tell({ ...each, level: errors.includes(each) ? 'error' : 'warning' });
-      if (errors.length > 0) throw verificationFailed({ refusals: errors }, '--force');
-    },
-    planned:
-      client.backend === 'live' && !options.isApproved ? confirming(session, new Consent(options.intents)) : undefined,
-  };
-  return commitObserved(session, { client, source, settings }, reviewer);
-}
-
-/** The prompt asks before harm. Elsewhere on a terminal, it is only shown. */
-function confirming(session: Session, consent: Consent): Reviewer['planned'] {
-  const { prompter, options, change } = session;
-  if (options.ifPlan !== undefined || (!prompter && !session.isOnTerminal)) return undefined;
-  let isShown = false;
-  return async (impact, { base }) => {
-    const harm = consent.take(impact, base);
-    const isUnknown = impact.unknown !== undefined && impact.effects.length === 0;
-    if (!isHarmful(harm) && !isShown && !isUnknown && !impact.notices) return false;
-    isShown = true;
-    change.isPlanShown = true;
-    session.narrate(impactTextFor(session, impact));
-    if (!isHarmful(harm) || !prompter || options.force) return false;
-    if (!(await session.ask(questionAbout(impact, harm)))) throw cancelled();
-    return true;
-  };
+  const { intents = [], isApproved, question, needsConsent = false } = options;
+  const acceptsInterruption = isApproved || client.backend !== 'live';
+  return commitReviewed(
+    session,
+    { client, source, settings },
+    { force, intents, acceptsInterruption, question, needsConsent },
+  );
 }
 
 /** The command was typed at the prompt of `configure`, where users expect every edit to be staged. */
-export const isAtPrompt = ({ prompter, wasConfiguring }: Session): boolean => prompter !== undefined && wasConfiguring;
+export const isAtPrompt = ({ audience, wasConfiguring }: Session): boolean => audience.isAtPrompt && wasConfiguring;

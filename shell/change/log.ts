@@ -6,13 +6,16 @@ import { ownerName } from '../../lib/clients/cib/trial.js';
 import { ResultLog } from '../../lib/outcome/result-log.js';
 import { onCancel, throwIfInterrupted } from '../interruption.js';
 import type { Session } from '../session.js';
-import { type LineChange, reportingOf } from './options.js';
+import { reportingOf } from './options.js';
 
-/** @throws CibError if the user has asked to follow the change or to wait for it, and that is not possible */
-export async function openLog(session: Session): Promise<void> {
+/**
+ * @returns the line's log, unless nobody follows its change
+ * @throws CibError if the user has asked to follow the change or to wait for it, and that is not possible
+ */
+export async function openLog(session: Session): Promise<ResultLog | undefined> {
   const { change } = session;
   const reporting = reportingOf(session);
-  if (change.log || reporting === undefined) return;
+  if (change.watch || reporting === undefined) return change.watch?.log;
   if (session.options.probe !== undefined && session.env['CIB_user'])
     throw new CibError('EACCES', '--probe runs a program, so CIB_user cannot limit it');
   const open = async (): Promise<ResultLog> => {
@@ -22,18 +25,20 @@ export async function openLog(session: Session): Promise<void> {
       throw error;
     });
   };
-  change.log = await open().catch((error: unknown) => {
+  const log = await open().catch((error: unknown) => {
     // A wait needs no log, but it would fail on a hidden root, after the change.
     if (reporting === 'follow' || (reporting === 'wait' && error instanceof HiddenRoot)) throw error;
     return ignoreCibError(error);
   });
-  onCancel(() => closeLog(change));
-  if (change.log?.client.backend === 'live' && session.options.rollbackOnFailure)
-    change.owner = await ownerName(change.log.client);
+  change.watch = log && { log };
+  onCancel(() => closeLog(change.watch?.log));
+  if (log?.client.backend === 'live' && session.options.rollbackOnFailure)
+    change.watch = { log, owner: await ownerName(log.client) };
   throwIfInterrupted();
+  return log;
 }
 
-export async function closeLog({ log }: LineChange): Promise<void> {
+export async function closeLog(log: ResultLog | undefined): Promise<void> {
   log?.close();
   await log?.client.close();
 }

@@ -1,46 +1,9 @@
-/** What a line has done to the cluster, and which of crm's options apply to that. */
+/** Which of crm's options apply to a line's change. */
 
 import type { Request } from '../../cib/operations/request.js';
-import type { Element } from '../../cib/xml/element.js';
 import type { Safeguards } from '../../lib/editing/transaction.js';
-import type { Written } from '../../lib/outcome/expectation.js';
-import type { ResultLog } from '../../lib/outcome/result-log.js';
-import type { Effect } from '../effect.js';
 import type { LineResult } from '../run.js';
 import type { Session, ShellOptions } from '../session.js';
-
-export interface LineChange {
-  /** That of its command, once this has started. */
-  effect?: Effect;
-  /** It has committed to a running cluster, or found nothing left to commit. */
-  hasCommitted?: boolean;
-  /** Its command has made the change, and waits for the result itself. If it then fails, so has the change. */
-  isAwaited?: boolean;
-  /** Its plan has passed --if-plan and --no-interrupt. */
-  isAdmitted?: boolean;
-  /** The exit status of its last tool, which explains a failure that has no other cause. */
-  toolStatus?: number;
-  /** The codes of the findings of a command that writes at once. */
-  findings?: readonly string[];
-  /** The level of its command, if that was a successful edit, even one without effect. */
-  editedLevel?: string;
-  /** It has warned that this CIB records no comment. */
-  hasLostComment?: boolean;
-  isDiffShown?: boolean;
-  isPlanShown?: boolean;
-  /** Open from just before the change, on a connection of its own. */
-  log?: ResultLog | undefined;
-  /** The name under which that connection owns the line's trial. */
-  owner?: string | undefined;
-  written?: Written;
-}
-
-/** The verdict requires the primitives in these objects to run, also those that the line does not change. */
-export function declare({ change }: Session, objects: readonly Element[]): void {
-  const elements = objects.flatMap((object) => [...object.walk()]);
-  const declared = elements.flatMap(({ name, id = '' }) => (name === 'primitive' ? id : []));
-  change.written = { ...change.written, declared };
-}
 
 /** The exit status if a change was written, but did not work. */
 export const EXIT_FAILED_CHANGE = 3;
@@ -63,7 +26,7 @@ export function safeguardOf({ options }: { readonly options: Partial<ShellOption
 
 /** In a script or at the prompt, the safeguards of the process are meant for `cib commit`, not for a copy's edits. */
 export function isGuarded(session: Session, isShadow: boolean): boolean {
-  const isLeftToCommit = isShadow && (session.line > 0 || session.prompter !== undefined);
+  const isLeftToCommit = isShadow && (session.line > 0 || session.audience.isAtPrompt);
   return safeguardOf(isLeftToCommit ? { options: session.lineOptions ?? {} } : session) !== undefined;
 }
 
@@ -77,7 +40,9 @@ export function safeguardsOf(session: Session, isShadow: boolean): Safeguards {
 /** Whether the line may not write yet, because --if-plan or --no-interrupt has not seen its plan. */
 export function needsAdmission(session: Session, isShadow: boolean): boolean {
   const { ifPlan, noInterrupt } = session.options;
-  return (ifPlan !== undefined || noInterrupt === true) && isGuarded(session, isShadow) && !session.change.isAdmitted;
+  return (
+    (ifPlan !== undefined || noInterrupt === true) && isGuarded(session, isShadow) && !session.change.has('admitted')
+  );
 }
 
 /** The timer of a commit that names none. */
@@ -87,7 +52,7 @@ export const trialTime = (session: Session, isShadow: boolean): number | undefin
 /** Under --rollback-on-failure, a trial belongs to the line's log, and also lasts for the soak. */
 export function asTrialOfLine(session: Session, request: Request): Request {
   if (request.confirmWithin === undefined || !session.options.rollbackOnFailure) return request;
-  const { owner } = session.change;
+  const owner = session.change.watch?.owner;
   const confirmWithin = request.confirmWithin + (session.options.soakMs ?? 0);
   return { ...request, confirmWithin, ...(owner !== undefined && { lease: { owner } }) };
 }

@@ -51,10 +51,8 @@ export async function inTurn<T>(session: Session, deploy: () => Promise<T>): Pro
       if (!session.options.queue || session.previews || !isTrialPending(error)) throw error;
     }
     const { change } = session;
-    await (await import('./log.js')).closeLog(change);
-    change.log = undefined;
-    change.isAdmitted = false;
-    change.written = {};
+    await (await import('./log.js')).closeLog(change.watch?.log);
+    change.beginAgain();
     await session.sleep(POLL_MS);
     await awaitTurn(session);
   }
@@ -66,7 +64,7 @@ export async function inTurn<T>(session: Session, deploy: () => Promise<T>): Pro
  */
 export async function relyOnCluster(session: Session, client: CibClient): Promise<void> {
   // The line has committed before it left its level, so the trial is its own.
-  if (session.change.written?.version) return;
+  if (session.change.written.version) return;
   if (session.options.rollbackOnFailure) await refuseDuringTrial(client);
   // The client warns, as for a tool's request.
   else if (await pendingTrial(client)) await client.call({ operation: 'noop' });

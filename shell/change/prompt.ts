@@ -7,15 +7,16 @@ import { type Outcome, verdictLines } from '../../lib/outcome/outcome.js';
 import type { Session } from '../session.js';
 import type { Editor } from '../terminal/editor/editor.js';
 import { closeLog } from './log.js';
-import type { LineChange } from './options.js';
 import { followerContext, paintedLines, showAction, showPlan, showRevision } from './reporting.js';
+import type { LineChange } from './steps.js';
 
 const FOREGROUND_MS = 5000;
 
 export async function followAtPrompt(session: Session, change: LineChange): Promise<void> {
-  const { log, written = {} } = change;
+  const { written } = change;
+  const log = change.watch?.log;
   const { editor, console } = session;
-  if (!log || !editor) return;
+  if (!log || !editor) return showRevision(session, written);
   // The output of a piped command is not on the screen yet.
   let isInFront = console.aside === undefined;
   const follower: Follower = await Follower.of(log, written, {
@@ -27,7 +28,13 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
   showPlan(session, change, follower);
   const show = (outcome: Outcome): void => {
     if (isInFront) console.progress?.('');
-    if (outcome.verdict === 'as-planned' && outcome.actions.length === 0 && !outcome.found && isInFront) {
+    if (
+      outcome.verdict === 'as-planned' &&
+      outcome.actions.length === 0 &&
+      !outcome.found &&
+      !outcome.cleared &&
+      isInFront
+    ) {
       showRevision(session, written);
       return;
     }
@@ -37,14 +44,14 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
     else for (const line of [`${clockTextOf(session.now())} ${heading}`, ...details]) editor.announce(line);
   };
   // The log outlives the line.
-  change.log = undefined;
+  change.watch = undefined;
   const ended = follower
     .follow()
     .then(
       show,
       (error: Error) => editor.closing.aborted || editor.announce(`cannot follow the change: ${error.message}`),
     )
-    .finally(() => closeLog({ log }));
+    .finally(() => closeLog(log));
   if (!isInFront) return;
   const timer = new AbortController();
   const timeout = realSleep(FOREGROUND_MS, timer.signal).then(

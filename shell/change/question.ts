@@ -24,11 +24,12 @@ function interruptedBy({ effects }: Pick<Impact, 'effects'>, { outages, interrup
 }
 
 /** Without harm to services, as before a loss of quorum, the caller has said why it asks. */
-export function questionAbout(impact: Pick<Impact, 'effects'>, harm: Harm): string {
+export function questionAbout(impact: Pick<Impact, 'effects'>, harm: Harm, closing = 'Do you want to go on?'): string {
   const interrupted = interruptedBy(impact, harm);
+  const hasRequested = impact.effects.some((each) => each.interrupts && !harm.interruptions.includes(each));
   const clauses = [
     harm.outages.length > 0 && `leaves ${firstOf(harm.outages, MAX_NAMED_SERVICES)} down`,
-    interrupted.length > 0 && `interrupts ${firstOf(interrupted, MAX_NAMED_SERVICES)}`,
+    interrupted.length > 0 && `${hasRequested ? 'also ' : ''}interrupts ${firstOf(interrupted, MAX_NAMED_SERVICES)}`,
   ].filter(Boolean);
-  return `${clauses.length > 0 ? `This ${clauses.join(', and ')}. ` : ''}Do you want to go on?`;
+  return `${clauses.length > 0 ? `This ${clauses.join(', and ')}. ` : ''}${closing}`;
 }

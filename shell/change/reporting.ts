@@ -11,7 +11,7 @@ import type { Checks } from '../../lib/outcome/soak.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
-import type { LineChange } from './options.js';
+import type { LineChange } from './steps.js';
 
 export async function followerContext(
   session: Session,
@@ -64,6 +64,5 @@ export function showAction({ console }: Session, result: ActionResult, { expecte
 
 /** For a commit that gets no verdict, which would name its revision. */
 export function showRevision(session: Session, written: LineChange['written']): void {
-  if (written?.version && session.isOnTerminal)
-    session.narrate(`Committed as revision ${revisionOf(written.version)}.\n`);
+  if (written.version) session.hint(`Change ${revisionOf(written.version)} was committed.\n`);
 }

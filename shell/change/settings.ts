@@ -11,6 +11,7 @@ import { canChoose } from '../questions.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import { trialTime } from './options.js';
+import type { Review } from './review.js';
 
 /** The checks that the user's options enable. */
 export async function checkSettings(session: Session): Promise<CheckSettings> {
@@ -26,17 +27,7 @@ export async function checkSettings(session: Session): Promise<CheckSettings> {
   };
 }
 
-export interface ReviewOptions extends CommitWords, Pick<CheckSettings, 'statedClusterName'> {
-  /** The user has accepted whatever the change interrupts. */
-  readonly acceptsInterruption?: boolean | undefined;
-  /** Print the impact on stderr when there is no prompt. */
-  readonly logsImpact?: boolean;
-  /** On a terminal, print the diff, which the user may not have made. */
-  readonly showsDiff?: boolean;
-  /** The change goes to a shadow copy, which interrupts nothing before `cib commit`. */
-  readonly isShadow?: boolean;
-  /** Asked on a terminal even if no resource is interrupted. */
-  readonly question?: string | undefined;
+export interface ReviewOptions extends CommitWords, Omit<Review, 'force'>, Pick<CheckSettings, 'statedClusterName'> {
   readonly preconditions?: Preconditions;
 }
 

@@ -1,9 +1,11 @@
 /** The commands that crmsh passes to one of Pacemaker's tools answer in the words of that tool. */
+
 import type { PairPlace } from '../../lib/command/option-values.js';
 import { OperationFailed, type Remark, remarkOutput } from '../../lib/editing/operations.js';
 import type { CommandResult } from '../level.js';
 import type { Session } from '../session.js';
 import { showOutput } from '../tool.js';
+import { reportingOf } from './options.js';
 
 /** The commit's checks report only a value that is new. */
 export async function warnOfValue(
@@ -13,7 +15,7 @@ export async function warnOfValue(
   name: string,
   value: string,
 ): Promise<void> {
-  if (session.change.findings?.includes('value-invalid')) return;
+  if (session.messages.hasFound('value-invalid')) return;
   const { warnOfInvalidValue } = await import('../../lib/command/option-values.js');
   warnOfInvalidValue(
     { program, warn: (text) => showOutput(session, true, { errors: [text.trimEnd()] }) },
@@ -31,8 +33,10 @@ export async function inWordsOf(
 ): Promise<CommandResult<never> | undefined> {
   const remarks: Remark[] = [];
   const show = (hasFailed: boolean, errors: readonly string[] = []): void => {
-    const isAtPrompt = session.prompter !== undefined && session.isOnTerminal;
-    const output = remarkOutput(isAtPrompt ? remarks.filter(({ code }) => code !== 'done') : remarks, { hasFailed });
+    const output = remarkOutput(
+      reportingOf(session) === 'prompt' ? remarks.filter(({ code }) => code !== 'done') : remarks,
+      { hasFailed },
+    );
     showOutput(session, !hasFailed, { ...output, errors: [...output.errors, ...errors] });
   };
   try {

@@ -38,7 +38,7 @@ export async function reportDryRun(session: Session, result: LineResult): Promis
   if (isScript) await previews.endStep('the end of the script', session.options, session.now);
   const { commits } = previews;
   const ifPlan = session.options.ifPlan ?? commits?.ifPlan;
-  const unchecked = session.change.isAdmitted ? {} : { ifPlan };
+  const unchecked = session.change.has('admitted') ? {} : { ifPlan };
   const plan = await (copy ? planOfCopy(session, copy, shadow, ifPlan) : emptyPlan(unchecked));
   const steps = await commits?.judge(plan.impact, session.options, session.env);
   for (const text of [...plan.warnings, ...(steps?.warnings ?? [])]) session.say('warning', text);

@@ -109,11 +109,9 @@ export function commitWordsOf(options: Partial<OptionValues<typeof COMMIT_OPTION
 
 /** Warns of a comment that will not be recorded. */
 export function warnOfLostComment(session: Session, client: CibClient, note?: Note): void {
-  const { change, options } = session;
+  const { options } = session;
   const reason = (note?.comment ?? options.comment) !== undefined && whyMissing(client, 'comments');
-  if (!reason || change.hasLostComment) return;
-  change.hasLostComment = true;
-  session.say('warning', reason + (client.backend === 'shadow' ? '; give it to `cib commit`' : ''));
+  if (reason) session.say('warning', reason + (client.backend === 'shadow' ? '; give it to `cib commit`' : ''));
 }
 
 export function reportDeadline(session: Session, { confirmWithin }: CommitWords): void {

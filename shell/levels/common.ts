@@ -28,11 +28,12 @@ const HELP = command({
   argumentCompletion: 'topics',
   output: HELP_OUTPUT,
   async run(subject, session) {
-    const { helpAbout, helpText } = await import('../help.js');
+    const { helpAbout, helpText, terminalHelpText } = await import('../help.js');
     const found = await helpAbout(session.stack, subject, session.env);
     if (found === undefined) throw new CibError('EINVAL', `no help for '${subject.join(' ')}'`);
     return {
-      value: session.options.format === 'text' ? helpText(found, session.console.paint, session.isOnTerminal) : found,
+      value: session.options.format === 'text' ? helpText(found, session.console.paint) : found,
+      onTerminal: () => terminalHelpText(found, session.console.paint),
     };
   },
 });

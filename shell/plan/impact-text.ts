@@ -2,5 +2,5 @@ import { foldedImpactText, type Impact, impactText } from '../../lib/editing/imp
 import type { Session } from '../session.js';
 
 /** A terminal gets one line for a whole group or clone. A pipe gets one line for each action. */
-export const impactTextFor = ({ isOnTerminal }: Session, impact: Impact, isShadow = false): string =>
-  (isOnTerminal ? foldedImpactText : impactText)(impact, isShadow);
+export const impactTextFor = ({ audience }: Session, impact: Impact, isShadow = false): string =>
+  (audience.isOnTerminal ? foldedImpactText : impactText)(impact, isShadow);

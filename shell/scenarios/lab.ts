@@ -15,7 +15,7 @@ export async function runLabTests(
   cib: Element,
   report: (result: TestResult) => void,
 ): Promise<{ results: readonly TestResult[]; failed: boolean }> {
-  const progress = session.isOnTerminal ? session.console.progress : undefined;
+  const { progress } = session.audience;
   const now = session.now().getTime();
   const plan = await planCopy(cib, now, await votesOf(session, unpack(cib, { now })));
   const results: TestResult[] = [];

@@ -26,7 +26,7 @@ export async function runTests(
   cib: Element,
   target?: CibClient,
 ): Promise<ScenarioResult[]> {
-  const progress = session.isOnTerminal ? session.console.progress : undefined;
+  const { progress } = session.audience;
   const results: ScenarioResult[] = [];
   const base = (await target?.call({ operation: 'query' }))?.output ?? cib;
   const start = await baselineAfterCommit(session, base, cib);

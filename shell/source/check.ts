@@ -52,14 +52,14 @@ async function readSource(file: string): Promise<Source> {
   }
 }
 
-export function findingsText(findings: readonly SourceFinding[], { isOnTerminal, console }: Session): string {
+export function findingsText(findings: readonly SourceFinding[], { console }: Session, hasExcerpts: boolean): string {
   const { error, warn, info } = console.paint.state;
   const colours = { error, warning: warn, note: info };
   return findings
     .map((finding) => {
       const { file, line, column, severity, message } = finding;
       const headline = `${file}:${line}:${column}: ${colours[severity](severity)}: ${message}\n`;
-      return isOnTerminal ? headline + excerpt(finding, colours[severity]) : headline;
+      return hasExcerpts ? headline + excerpt(finding, colours[severity]) : headline;
     })
     .join('');
 }

@@ -6,7 +6,7 @@ let Table: TableClass | undefined;
 /** Loads the table library if output goes to a terminal. Await it before calling `table`. */
 export async function loadTables(session: Session): Promise<void> {
   Table =
-    session.console.ask || session.isOnTerminal
+    session.console.ask || session.audience.isOnTerminal
       ? ((await import('cli-table3')).default as unknown as TableClass)
       : undefined;
 }

@@ -11,8 +11,8 @@ import {
 } from '../../../lib/editing/shadow.js';
 import type { Change } from '../../../lib/editing/transaction.js';
 import type { Edits } from '../../../lib/editing/workspace.js';
-import { commitNothing } from '../../change/commit.js';
-import { cancelled, commitReviewed, isInteractive } from '../../change/review.js';
+import { commitNothing, commitReviewed } from '../../change/commit.js';
+import { isInteractive, type Review } from '../../change/review.js';
 import { conflictPolicy, transactionSettings } from '../../change/settings.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';
@@ -65,8 +65,12 @@ export const COMMIT = command({
       const branch = await branchToMerge(session, shadow, client, words);
       if (branch && !branch.hasEdits) return commitNothing(session, client).then(() => undefined);
       const source = await changeOfCopy(session, shadow, branch, client, words);
-      if (source.warnings) await confirmReplacement(session, shadow, client, source.edits, words);
-      return commitReviewed(session, { client, source, settings }, { ...words, logsImpact: true, showsDiff: true });
+      const asking = source.warnings && (await askingToReplace(session, shadow, client, source.edits, words));
+      return commitReviewed(
+        session,
+        { client, source, settings },
+        { ...words, ...asking, logsImpact: true, diff: 'show' },
+      );
     });
     if (!committed) {
       const hint = `\`cib commit ${name} replace\` restores the copy as it is`;
@@ -81,7 +85,8 @@ export const COMMIT = command({
       if (session.openWorkspace?.isChanged) session.commitWithheld = 'was not run for them';
     }
     if (!session.openWorkspace?.isChanged) await session.useShadow(session.env['CIB_shadow']);
-    session.say('info', `${session.command}: committed '${name}' shadow CIB to the cluster`);
+    const text = `${session.command}: committed '${name}' shadow CIB to the cluster`;
+    session.tell({ level: 'info', text, ...(committed.version && { only: 'program' }) });
     if (committed.version) reportDeadline(session, words);
     return undefined;
   },
@@ -160,25 +165,24 @@ async function mergeOfImport(
   return { ...replacement, edits, adapt };
 }
 
-/** @throws CibError unless the user wants to overwrite what the replacement does */
-async function confirmReplacement(
+/** @throws CibError if the replacement overwrites newer changes unasked, and the user cannot be asked */
+async function askingToReplace(
   session: Session,
   shadow: Shadow,
   client: CibClient,
   edits: Edits,
   words: CommitWords,
-): Promise<void> {
+): Promise<Pick<Review, 'question' | 'needsConsent'>> {
   const overwritten = overwrittenBy(edits.cib, shadow.base?.cib, edits.base).join(', ');
-  if (overwritten === '') return;
+  if (overwritten === '') return {};
   const isRequested = words.mode === 'replace' || !(await Branch.open(shadow, client));
-  if (isInteractive(session, words)) {
-    session.narrate(`This replaces the configuration and overwrites ${overwritten}.\n`);
-    if (!isRequested && !(await session.ask('Do you want to overwrite these newer changes?'))) throw cancelled();
-  } else if (!isRequested) {
-    const { name } = shadow.store;
-    const problem = `'${name}' has no edits, and its commit would revert newer changes to ${overwritten}`;
-    throw new CibError('ESTALE', `${problem}; nothing was changed (\`cib commit ${name} replace\` restores it)`);
-  }
+  const isAsked = isInteractive(session, words);
+  if (isAsked) session.narrate(`This replaces the configuration and overwrites ${overwritten}.\n`);
+  if (isRequested) return {};
+  if (isAsked) return { question: 'Do you want to overwrite these newer changes?', needsConsent: true };
+  const { name } = shadow.store;
+  const problem = `'${name}' has no edits, and its commit would revert newer changes to ${overwritten}`;
+  throw new CibError('ESTALE', `${problem}; nothing was changed (\`cib commit ${name} replace\` restores it)`);
 }
 
 export const REBASE = command({

@@ -188,10 +188,14 @@ export const LOG = command({
     const [trial, failures] = await Promise.all([pendingTrial(journal), failedRollbacks(journal)]);
     const value = changes.map((change) => ({ ...change, ...rollbackOf(change.revision, trial, failures) }));
     const warnings = [...failures.map(failureText), ...(trial ? [trialText(trial, session.now().getTime())] : [])];
-    return { value, messages: warnings.map((text) => ({ level: 'warning', text })) };
+    return {
+      value,
+      onTerminal: () => withDetailsBelow(value, session),
+      messages: warnings.map((text) => ({ level: 'warning', text })),
+    };
   },
   output: LOG_OUTPUT,
-  render: { text: logText },
+  render: { text: (changes) => oneLineEach(changes) },
 });
 
 const MARKS = { create: '+', update: '~', delete: '-' } as const;
@@ -219,22 +223,30 @@ const shadowText = ({ shadow, client }: LoggedChange): string =>
 const sudoText = ({ unverifiedSudoUser: name }: LoggedChange): string => (name ? `(sudo by ${name}, unverified)` : '');
 const commentText = ({ comment }: LoggedChange): string => (comment === undefined ? '' : `# ${comment}`);
 
-/** Piped output has one line per change. On a terminal, the comment, objects and diff go below the change's row. */
-function logText(changes: readonly LoggedChange[], { isOnTerminal, console }: Session): string {
+/** @param linesOf gets a change's row of the table, and the objects that it has changed */
+function logText(
+  changes: readonly LoggedChange[],
+  linesOf: (change: LoggedChange, row: string, summary: string) => string[],
+): string {
   const rows = table(['REVISION', 'TIME (UTC)', 'NODE', 'USER', 'COMMAND'], changes.map(firstColumns)).split('\n');
   const headings = rows.splice(0, rows.length - 1 - changes.length);
-  const { ok, error } = console.paint.state;
   const lines = changes.flatMap((change, at) => {
     const objects = firstOf(change.objects?.map(objectText) ?? [], MAX_LISTED_OBJECTS, ' ');
     const summary = [objects || schemaText(change), shadowText(change), sudoText(change)].filter(Boolean).join('  ');
-    if (!isOnTerminal) return [rows[at], summary, commentText(change)].filter(Boolean).join('  ');
-    const diff = (change.lines ?? []).map((line) => (line.startsWith('+') ? ok(line) : error(line)));
-    return [
-      rows[at],
-      ...[change.gap && '(gap in the history)', commentText(change), summary, ...diff]
-        .filter(Boolean)
-        .map((line) => `    ${line}`),
-    ];
+    return linesOf(change, rows[at] ?? '', summary);
   });
   return [...headings, ...lines].map((line) => `${line}\n`).join('');
+}
+
+const oneLineEach = (changes: readonly LoggedChange[]): string =>
+  logText(changes, (change, row, summary) => [[row, summary, commentText(change)].filter(Boolean).join('  ')]);
+
+/** The comment, objects and diff go below the change's row. */
+function withDetailsBelow(changes: readonly LoggedChange[], { console }: Session): string {
+  const { ok, error } = console.paint.state;
+  return logText(changes, (change, row, summary) => {
+    const diff = (change.lines ?? []).map((line) => (line.startsWith('+') ? ok(line) : error(line)));
+    const details = [change.gap && '(gap in the history)', commentText(change), summary, ...diff].filter(Boolean);
+    return [row, ...details.map((line) => `    ${line}`)];
+  });
 }

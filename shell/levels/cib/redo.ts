@@ -1,7 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { overruleAbsent } from '../../../lib/clients/cib/forced.js';
+import { historyCommit } from '../../change/commit.js';
 import { safeguardOf } from '../../change/options.js';
-import { historyCommit } from '../../change/review.js';
 import { nothing, sequence, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
 import { command } from '../../level.js';

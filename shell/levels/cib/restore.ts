@@ -4,7 +4,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { revisionOf } from '../../../lib/editing/journal.js';
 import { TAG } from '../../../lib/editing/objects.js';
 import { Configuration, restoreObjects, Workspace } from '../../../lib/editing/workspace.js';
-import { historyCommit } from '../../change/review.js';
+import { historyCommit } from '../../change/commit.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';

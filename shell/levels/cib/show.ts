@@ -10,7 +10,7 @@ import { type ConfiguredObject, maskedPatch, noSuchObject } from '../../../lib/e
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, text } from '../../../lib/shape/shape.js';
 import { type Grammar, many, optional, sequence, word } from '../../grammar/argument.js';
-import { command } from '../../level.js';
+import { type CommandResult, command } from '../../level.js';
 import { planOf, planText } from '../../plan/plan.js';
 import { linesText } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -108,7 +108,7 @@ export const DIFF = command({
     usage: '[xml] [<config> [<config>] [<id> ...]]',
   },
   async run({ xml, first, second, more }, session) {
-    if (first === undefined) return { value: linesIn(await copyDiff(session, xml !== undefined)) };
+    if (first === undefined) return copyDiff(session, xml !== undefined);
     const from = await configurationNamed(session, first);
     const isOnlyOne = second === undefined || (await namesObject(session, from, second));
     const to = await (isOnlyOne ? configurationInUse(session) : configurationNamed(session, second));
@@ -127,7 +127,7 @@ export const DIFF = command({
       ({ id, renamedFrom }) => isSelected({ id }) || isSelected({ id: renamedFrom }),
     );
     // A copy is neither older nor newer than the cluster, so the direction is not obvious.
-    if (session.isOnTerminal && !from.past && plan.length > 0) session.narrate(`From ${from.title} to ${to.title}:\n`);
+    if (!from.past && plan.length > 0) session.hint(`From ${from.title} to ${to.title}:\n`);
     return { value: linesIn(planText(plan, session.console.paint)) };
   },
   output: list('line', text(), 'Lines that describe the patchset'),
@@ -165,12 +165,13 @@ function idsAround(change: PatchChange, before: Element): (string | undefined)[]
 
 const linesIn = (text: string): string[] => text.split('\n').slice(0, -1);
 
-async function copyDiff(session: Session, hasStatus: boolean): Promise<string> {
+async function copyDiff(session: Session, hasStatus: boolean): Promise<CommandResult<string[]>> {
   if (hasStatus || session.answer || !session.env['CIB_shadow'])
-    return crmShadow(session, ['--diff'], 'there is no shadow copy to compare');
-  if (session.isOnTerminal) return commitPreview(session);
-  const cluster = await configurationNamed(session, 'live');
-  const copy = await configurationInUse(session);
-  if (isSameConfiguration(cluster.cib, copy.cib)) return '';
-  return linesText(describePatchset(maskedPatch(diff(cluster.cib, copy.cib), await secretNames(session))));
+    return { value: linesIn(await crmShadow(session, ['--diff'], 'there is no shadow copy to compare')) };
+  const { cib: cluster } = await configurationNamed(session, 'live');
+  const { cib: copy } = await configurationInUse(session);
+  const patch = isSameConfiguration(cluster, copy)
+    ? undefined
+    : maskedPatch(diff(cluster, copy), await secretNames(session));
+  return { value: patch ? describePatchset(patch) : [], onTerminal: () => commitPreview(session) };
 }

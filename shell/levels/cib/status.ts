@@ -61,7 +61,7 @@ async function statusOf(session: Session, name: string | undefined): Promise<Sta
 export const authorText = (author: string, sudoUser: string | undefined): string =>
   `by ${author}${sudoUser ? ` (sudo: ${sudoUser}, unverified)` : ''}`.replace(/\p{C}/gu, ' ');
 
-function statusText(status: Status, { console, isOnTerminal }: Session): string {
+function statusText(status: Status, { console }: Session, namesAuthor = false): string {
   const { shadow, base, committed, author, unverifiedSudoUser, cluster, commit, mine, theirs, conflicts } = status;
   const section = (title: string, changes: readonly PlannedChange[]): string =>
     changes.length === 0 ? `${title}: none\n` : `${title}:\n${planText(changes, console.paint)}`;
@@ -71,7 +71,7 @@ function statusText(status: Status, { console, isOnTerminal }: Session): string 
   }
   return [
     `Shadow copy '${shadow}' is based on revision ${base}${committed ? ` and its own commit ${committed}` : ''}; the cluster is at ${cluster}.\n`,
-    isOnTerminal && author ? `Created ${authorText(author, unverifiedSudoUser)}.\n` : '',
+    namesAuthor && author ? `Created ${authorText(author, unverifiedSudoUser)}.\n` : '',
     section('Changes in the copy', mine),
     section('Changes in the cluster', theirs),
     ...conflicts.map((conflict) => `${console.paint.state.warn('Conflict')} in ${conflict}\n`),
@@ -87,7 +87,10 @@ export const STATUS = command({
   examples: ['status', 'status test'],
   effect: 'reads',
   grammar: optional(word(SHADOW)),
-  run: async (name, session) => ({ value: await statusOf(session, name) }),
+  async run(name, session) {
+    const value = await statusOf(session, name);
+    return { value, onTerminal: () => statusText(value, session, true) };
+  },
   output: STATUS_OUTPUT,
   render: { text: statusText },
 });
@@ -107,9 +110,9 @@ export const LIST = command({
   help: 'On a terminal, with the age and author of each copy and the number of objects changed in it (ahead) and in the cluster (behind).',
   effect: 'reads',
   grammar: nothing,
-  async run(_, session): Promise<{ value: string | string[] }> {
+  run(_, session) {
     const names = shadowNames(session.env);
-    return { value: session.isOnTerminal && names.length > 0 ? await shadowTable(session, names) : names };
+    return { value: names, onTerminal: () => (names.length > 0 ? shadowTable(session, names) : '') };
   },
   output: list('shadow', text()),
 });

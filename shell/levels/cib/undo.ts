@@ -1,7 +1,8 @@
 import { CibError } from '../../../cib/result/error.js';
 import { schemaSetBy } from '../../../lib/store/entry.js';
+import { historyCommit } from '../../change/commit.js';
 import { committingCib } from '../../change/immediate.js';
-import { historyCommit } from '../../change/review.js';
+import { isWatched } from '../../change/review.js';
 import { optional, sequence, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import type { Session } from '../../session.js';
@@ -11,19 +12,17 @@ import { journalOf } from './log.js';
 import { changeText, REVISION } from './revision.js';
 
 /**
- * Preview an undo.
- * @returns the number of changes reverted, since a sync, or a revision in Pacemaker's archive, can combine several
+ * Shows an undo that reverts several changes, since a sync, or a revision in Pacemaker's archive, can combine them.
+ * @returns their number
  */
-async function preview(session: Session, revision: string, isShown: boolean): Promise<number> {
+async function countChanges(session: Session, revision: string): Promise<number> {
   const { changeCount, readJournal, undoable, undoEdits } = await import('../../../lib/editing/journal.js');
   const { planOf, planText } = await import('../../plan/plan.js');
   const journal = await readJournal(await journalOf(session));
   const count = changeCount(journal.entries, undoable(journal, revision));
-  if (count === 1 && !isShown) return count;
-  if (count > 1) {
-    const reason = "this node's history has them as one, and records only the last author";
-    session.say('warning', `undoing ${revision} reverts ${count} changes: ${reason}`);
-  }
+  if (count === 1) return count;
+  const reason = "this node's history has them as one, and records only the last author";
+  session.say('warning', `undoing ${revision} reverts ${count} changes: ${reason}`);
   const { base, cib, renames } = undoEdits(journal, revision);
   const plan = planText(await planOf(base, cib, await secretNames(session), renames), session.console.paint);
   session.narrate(`The undo makes these changes:\n${plan}`);
@@ -33,8 +32,8 @@ async function preview(session: Session, revision: string, isShown: boolean): Pr
 /** Only the first mention counts, since a comment may follow. */
 const isUndo = (command = ''): boolean => /\bcib (\w+)/.exec(command)?.[1]?.startsWith('un') === true;
 
-/** @throws CibError unless the user agrees to undo the last change */
-async function lastRevision(session: Session): Promise<string> {
+/** @throws CibError unless the user can be asked whether that is the change to undo */
+async function lastChange(session: Session): Promise<{ revision: string; title: string }> {
   const { lastUndoable, readJournal, revisionOf } = await import('../../../lib/editing/journal.js');
   const range = { configuration: true, schema: true };
   const journal = await readJournal(await journalOf(session), range, await secretNames(session));
@@ -47,30 +46,21 @@ async function lastRevision(session: Session): Promise<string> {
   }
   if (!last) throw new CibError('ENXIO', 'the history has no change to undo');
   const revision = revisionOf(last.to);
-  const change = `${revision}, ${changeText(last)}`;
+  const title = `${revision}, ${changeText(last)}`;
   if (isUndo(last.command))
     session.say(
       'warning',
       `${revision} is itself an undo, so this redoes the change that it reverted; to go further back, name a revision from \`cib log\``,
     );
   // Even with --force, never pick the last change unconfirmed: another user may just have committed a newer one.
-  if (session.isOnTerminal && !session.options.force) {
-    if (session.previews) return revision;
-    const count = await preview(session, revision, true);
-    const subject = count > 1 ? `${count} changes, up to ${revision}` : `change, ${change}`;
-    if (await session.ask(`Undo the last ${subject}?`)) return revision;
-  }
-  throw new CibError('EINVAL', `expected a revision from \`cib log\`; the last change is ${change}`);
+  if (isWatched(session) && !session.answer && !session.options.force) return { revision, title };
+  throw new CibError('EINVAL', `expected a revision from \`cib log\`; the last change is ${title}`);
 }
 
-/**
- * @returns whether it has shown the diff
- * @throws CibError if the revision stands for several changes, unless that is forced or the user agrees
- */
-async function confirmCombined(session: Session, revision: string, force: boolean): Promise<boolean> {
-  const count = await preview(session, revision, false);
-  if (count === 1 || force || (await session.ask(`Undo all ${count} changes?`))) return count > 1;
-  throw new CibError('ECANCELED', `nothing was changed; \`cib undo ${revision} force\` reverts all ${count} changes`);
+/** @param title of a change that the user has not named */
+function questionFor(revision: string, count: number, title: string | undefined): string | undefined {
+  if (title === undefined) return count > 1 ? `Undo all ${count} changes?` : undefined;
+  return `Undo the last ${count > 1 ? `${count} changes, up to ${revision}` : `change, ${title}`}?`;
 }
 
 export const REVERSAL_OPTIONS = ['mine', 'theirs', 'force', 'comment'] as const;
@@ -86,12 +76,25 @@ export const UNDO = command({
   async run({ revision: given, ...words }, session) {
     const { knownRevision, readJournal, undoChange } = await import('../../../lib/editing/journal.js');
     const client = await journalOf(session);
-    const revision =
-      given === undefined ? await lastRevision(session) : knownRevision(await readJournal(client), given);
-    const isDiffShown = given === undefined || (await confirmCombined(session, revision, words.force));
-    const commit = historyCommit(session, `cib undo ${revision}`, { ...words, showsDiff: !isDiffShown });
-    if (!(await undoChange(client, revision, commit, await committingCib(session))) && !words.prefer)
+    const { revision, title } =
+      given === undefined
+        ? await lastChange(session)
+        : { revision: knownRevision(await readJournal(client), given), title: undefined };
+    const count = await countChanges(session, revision);
+    const question = words.force && title === undefined ? undefined : questionFor(revision, count, title);
+    if (question !== undefined && count > 1 && !session.canAsk)
+      throw new CibError(
+        'ECANCELED',
+        `nothing was changed; \`cib undo ${revision} force\` reverts all ${count} changes`,
+      );
+    const asking = { question, needsConsent: question !== undefined };
+    const commit = historyCommit(session, `cib undo ${revision}`, {
+      ...words,
+      ...asking,
+      diff: count > 1 ? 'shown' : 'show',
+    });
+    if (!(await undoChange(client, revision, commit, await committingCib(session, asking))) && !words.prefer)
       throw new CibError('old_data', `nothing to undo: later changes have already reverted ${revision}`);
-    return { messages: [{ level: 'info', text: `change ${revision} undone` }] };
+    return { messages: [{ level: 'info', text: `change ${revision} undone`, only: 'program' }] };
   },
 });

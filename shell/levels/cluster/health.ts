@@ -52,7 +52,7 @@ export const HEALTH = command({
     const failed = value.some(({ check, state, requested }) =>
       options.strict ? state !== 'ok' && !requested && check !== 'advice' : state === 'error',
     );
-    return { value: await fitted(session, value), failed };
+    return { value, onTerminal: async () => reportText(await fitted(session, value), session), failed };
   },
   output: list(
     'check',
@@ -77,16 +77,17 @@ export const HEALTH = command({
       downtime: maybe(DOWNTIME),
     }),
   ),
-  render: {
-    text: (findings: readonly HealthFinding[], { console }) =>
-      findings.map((each) => findingText(each, console)).join(''),
-  },
+  render: { text: reportText },
 });
 
-/** On a terminal, names services, and shortens a report that may not fit. Most findings take two rows. */
+function reportText(findings: readonly HealthFinding[], { console }: Session): string {
+  return findings.map((each) => findingText(each, console)).join('');
+}
+
+/** Names services, and shortens a report that may not fit. Most findings take two rows. */
 async function fitted(session: Session, findings: HealthFinding[]): Promise<HealthFinding[]> {
   const isLong = 2 * findings.length > (session.console.rows ?? 0);
-  if (!session.isOnTerminal || !findings.some(({ resource }) => resource)) return findings;
+  if (!findings.some(({ resource }) => resource)) return findings;
   const reply = await (await session.cib()).call({ operation: 'query' }).catch(ignoreCibError);
   if (!reply?.output) return findings;
   return (await import('../../../lib/health/fold.js')).foldFindings(findings, serviceIndex(reply.output), isLong);

@@ -85,14 +85,14 @@ async function check(
     version: /\d+(?:\.\d+)+/.exec(await commands.run('cibadmin', ['--version']))?.[0] ?? 'unknown',
     scheduler: pacemakerScheduler(commands),
   };
-  const { console, isOnTerminal } = session;
+  const { console, audience } = session;
   const showsProgress = !quiet && session.options.format === 'text';
   let lines = 0;
   const progress = (done: number, total: number): void => {
     throwIfInterrupted();
     if (!showsProgress) return;
     const text = `Replayed ${done} of ${total} scheduler inputs`;
-    if (isOnTerminal && console.progress) console.progress(text);
+    if (audience.progress) audience.progress(text);
     else if (done >= (lines + 1) * INPUTS_PER_PROGRESS_LINE) {
       lines++;
       console.err(`${text}\n`);

@@ -12,6 +12,7 @@ import { ResultLog } from '../../../lib/outcome/result-log.js';
 import { ClusterAccess } from '../../../lib/patching/cluster.js';
 import { waitForJoin } from '../../../lib/waiting/waiting.js';
 import { openLog } from '../../change/log.js';
+import { changed } from '../../change/steps.js';
 import type { Session } from '../../session.js';
 import { waiterOf } from '../../wait.js';
 import { commandOnHosts, localNode } from './stop-plan.js';
@@ -38,9 +39,8 @@ export async function followingStart(
   // Only a subscription sees a result that the status keeps briefly, such as the start that ends a shutdown lock.
   if (before && isReachable(findNode(before, localNode(session)))) await openLog(session);
   if (!(await start())) return;
-  const client = change.log?.client ?? access.client();
+  const client = change.watch?.log.client ?? access.client();
   await waitForJoin(client, await waiterOf(session), nodes);
-  change.log ??= await ResultLog.open(client, before?.cib ?? beforeColdStart(await queryCib(client)));
-  change.hasCommitted = true;
-  change.written = { ...change.written, joining: nodes };
+  change.watch ??= { log: await ResultLog.open(client, before?.cib ?? beforeColdStart(await queryCib(client))) };
+  change.add(changed({ joining: nodes }));
 }

@@ -62,7 +62,8 @@ export async function reviewStop(
   const loss = plan?.lastingLoss ?? risk?.text;
   // A node whose Corosync hangs must be able to stop, unless the CIB shows that its vote is needed.
   const isLost = plan && (plan.lastingLoss !== undefined || risk?.isCertain || plan.takesQuorum) && needsQuorum(plan);
-  if (plan && (isDryRun || leavesNodes(plan) || outages || plan.impact.notices)) showNodePlan(session, plan, isDryRun);
+  const isNews = plan && (isDryRun || leavesNodes(plan) || outages || plan.impact.notices);
+  const shown = isNews ? showNodePlan(session, plan, isDryRun) : plan;
   if (loss !== undefined && isLost && !session.canAsk && !isDryRun) {
     const all = command.kind === 'stop' ? ', stop the whole cluster with --all' : '';
     refuseUnlessForced({ isForced, warn }, loss, `start the missing nodes first${all}`);
@@ -70,7 +71,7 @@ export async function reviewStop(
   const asks = (loss !== undefined && session.canAsk) || (outages && session.prompter && !isForced);
   const question = questionAbout({ effects: [] }, { outages: outages ?? [], interruptions: [] });
   if (asks && !isDryRun && !(await session.ask(question))) throw new CibError('ECANCELED', 'No node was stopped');
-  return plan;
+  return shown;
 }
 
 /** Carries out the command, and prepares its verdict if one is wanted and a node is left to give it. */
@@ -91,8 +92,8 @@ export async function followingStop(
     return;
   }
   const { change } = session;
-  if (isLocal) change.log = await ResultLog.open(new ClusterAccess(setup).client(), plan.present.cib);
+  if (isLocal) change.watch = { log: await ResultLog.open(new ClusterAccess(setup).client(), plan.present.cib) };
   const hasWorked = await followingNodes(session, plan, act);
-  if (!hasWorked || kind !== 'restart' || !change.log) return;
-  await waitForJoin(change.log.client, await waiterOf(session), plan.nodes);
+  if (!hasWorked || kind !== 'restart' || !change.watch) return;
+  await waitForJoin(change.watch.log.client, await waiterOf(session), plan.nodes);
 }

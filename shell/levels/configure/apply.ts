@@ -6,11 +6,10 @@ import { isValidId, type PlacedDraft } from '../../../lib/editing/objects.js';
 import { EMPTY_PLAN_ID } from '../../../lib/editing/transaction.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { flag, list, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
-import { commitNothing } from '../../change/commit.js';
+import { commitNothing, commitReviewed } from '../../change/commit.js';
 import { isAtPrompt } from '../../change/immediate.js';
-import { declare } from '../../change/options.js';
 import { admitDeploy, inTurn } from '../../change/other-trial.js';
-import { commitReviewed, Declined, isInteractive } from '../../change/review.js';
+import { Declined, isInteractive } from '../../change/review.js';
 import { type ReviewOptions, testGateFor, transactionSettings } from '../../change/settings.js';
 import { type CommandResult, command } from '../../level.js';
 import { impactTextFor } from '../../plan/impact-text.js';
@@ -140,10 +139,9 @@ async function applyFiles(
   const drafts = await readDesired(session, workspace, sources).catch(withFindings);
   refuseEmpty(session, drafts, paths.join(', '));
   await admitDeploy(session, plan);
-  declare(
-    session,
-    drafts.map(({ element }) => element),
-  );
+  const declared = drafts
+    .flatMap(({ element }) => [...element.walk()])
+    .flatMap(({ name, id = '' }) => (name === 'primitive' ? id : []));
   const unknown = unknownIds(workspace, selectors, drafts);
   unlessForced(session)(mistakenOptions(words, unknown));
   const selected = selectDeletable(session, workspace, selectors);
@@ -161,7 +159,7 @@ async function applyFiles(
   if (!changed) {
     await (await testGateFor(session, test))?.(workspace.cib, await session.cib());
     // The cluster matches the files, so --if-plan has nothing to refuse, and a deploy can be repeated.
-    session.change.isAdmitted = true;
+    session.change.add({ kind: 'admitted' });
     if (!plan) await commitNothing(session, await session.cib());
     return {
       value: {
@@ -170,6 +168,7 @@ async function applyFiles(
         ...listed,
         applied: false,
       },
+      declared,
     };
   }
   if (listed.ended && !plan) session.say('warning', `this ends ${ended.join(', ')}`);
@@ -183,7 +182,7 @@ async function applyFiles(
     statedClusterName,
   };
   const result = await (plan ? planChanges : commitChanges)(session, workspace, changes, options);
-  return result.value ? { ...result, value: { ...result.value, ...listed } } : result;
+  return { ...result, declared, ...(result.value && { value: { ...result.value, ...listed } }) };
 }
 
 const unknownIds = (workspace: Workspace, selectors: readonly string[], drafts: readonly PlacedDraft[]): string[] =>
@@ -222,10 +221,14 @@ async function commitChanges(
   const settings = await transactionSettings(session, options);
   const commit = { client: await session.cib(), source: workspace, settings };
   // Before any question.
-  session.change.isDiffShown = isInteractive(session, session.options);
-  if (session.change.isDiffShown) session.narrate(planText(changes, session.console.paint));
+  const isDiffShown = isInteractive(session, session.options);
+  if (isDiffShown) session.narrate(planText(changes, session.console.paint));
   try {
-    const { version } = await commitReviewed(session, commit, { ...options, question });
+    const { version } = await commitReviewed(session, commit, {
+      ...options,
+      question,
+      diff: isDiffShown ? 'shown' : undefined,
+    });
     if (version) reportDeadline(session, options);
   } catch (error) {
     if (error instanceof Declined) return { failed: true };

@@ -31,7 +31,8 @@ export const BLAME = command({
     const parts = blame(found.element, journal).filter((part) => !value || part.id === value.element.id);
     for (const gap of gapsIn(journal.entries))
       if (parts.some(({ by }) => by?.revision === revisionOf(gap.sync.to))) session.say('warning', gapText(gap));
-    return { value: parts.map(masked) };
+    const shown = parts.map(masked);
+    return { value: shown, onTerminal: () => table(HEADINGS, shown.map(row)) };
   },
   output: list(
     'part',
@@ -54,7 +55,7 @@ export const BLAME = command({
     }),
   ),
   render: {
-    text: (parts, session) => (session.isOnTerminal ? table(HEADINGS, parts.map(row)) : parts.map(line).join('')),
+    text: (parts) => parts.map(line).join(''),
   },
 });
 

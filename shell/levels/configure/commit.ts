@@ -1,8 +1,8 @@
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { TransactionSettings } from '../../../lib/editing/transaction.js';
-import { commitNothing } from '../../change/commit.js';
-import { commitReviewed, Declined, isInteractive } from '../../change/review.js';
+import { commitNothing, commitReviewed } from '../../change/commit.js';
+import { Declined, isInteractive } from '../../change/review.js';
 import { type ReviewOptions, transactionSettings } from '../../change/settings.js';
 import { sequence } from '../../grammar/argument.js';
 import { command } from '../../level.js';

@@ -122,18 +122,17 @@ export const CONFIGURE = level({
 
 async function askToCommit(session: Session): Promise<boolean> {
   const { openWorkspace: workspace } = session;
-  if (workspace && session.isOnTerminal)
-    session.console.out(await stagedDiff(session, workspace, await secretNames(session)));
+  if (workspace) session.hint(await stagedDiff(session, workspace, await secretNames(session)));
   return session.ask('There are changes pending. Do you want to commit them?');
 }
 
 /** A single edit that changes nothing reaches no commit, but --if-plan, --follow and a pending trial still concern it. */
 async function concludeIdleEdit(session: Session): Promise<void> {
   const { options, change, wasConfiguring, line } = session;
-  if (change.editedLevel !== 'configure' || wasConfiguring || line > 0 || change.isAdmitted) return;
+  if (change.editedLevel !== 'configure' || wasConfiguring || line > 0 || change.has('admitted')) return;
   const client = await session.cib();
   if (options.ifPlan !== undefined || reportingOf(session) === 'follow') await commitNothing(session, client);
-  else if (client.backend === 'live' && !change.hasCommitted)
+  else if (client.backend === 'live' && !change.has('changed'))
     await (await import('../../change/other-trial.js')).relyOnCluster(session, client);
 }
 

@@ -5,6 +5,7 @@ import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { confirmTrial, pendingTrial, pendingTrialContent } from '../../../lib/clients/cib/trial.js';
 import { withClient } from '../../../lib/clients/with-client.js';
 import { EXIT_FAILED_CHANGE } from '../../change/options.js';
+import { changed } from '../../change/steps.js';
 import { optional, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -80,7 +81,7 @@ async function rollBackPending(session: Session, client: CibClient, revision: st
   ]);
   const subject = `commit ${trial.revision} by ${trial.user}`;
   const end = await rollBackNow(client, trial, await followerContext(session, { client }));
-  session.change.hasCommitted = true;
+  session.change.add(changed());
   if (!end) return remarks(`the cluster is rolling back ${subject}`);
   const [heading = '', ...details] = trialLines(end).map((line) => session.mask.hide(line));
   if (end.state !== 'rolled-back')

@@ -2,7 +2,7 @@
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { chainRenames, invertRenames } from '../../../cib/merge/recorded.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { historyCommit } from '../../change/review.js';
+import { historyCommit } from '../../change/commit.js';
 import type { Session } from '../../session.js';
 import { readShadow } from '../cib/shadow.js';
 

@@ -1,4 +1,5 @@
 /** Checks the objects that a line has just staged, so that a mistake is reported there and not only by `commit`. */
+
 import {
   type CheckFinding,
   checkObjects,
@@ -9,6 +10,7 @@ import {
   withoutRepeats,
 } from '../../../lib/editing/checks.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
+import { isSideEffect } from '../../change/review.js';
 import { checkSettings } from '../../change/settings.js';
 import type { Session } from '../../session.js';
 
@@ -23,7 +25,7 @@ const isMistake = ({ level, hint, isIncomplete }: CheckFinding): boolean =>
  */
 export async function acceptStaged(session: Session, ids: ReadonlySet<string>, isStatement: boolean): Promise<boolean> {
   const { openWorkspace: workspace, options } = session;
-  const isAtPrompt = session.prompter !== undefined;
+  const isAtPrompt = session.audience.isAtPrompt;
   if (!workspace || !(isAtPrompt || (session.line > 0 && isStatement))) return true;
   const after = await findingsOn(session, workspace, ids);
   if (after.length === 0) return true;
@@ -34,7 +36,7 @@ export async function acceptStaged(session: Session, ids: ReadonlySet<string>, i
   const mistakes = found.filter(isMistake);
   const { strict } = await checkSettings(session);
   if (!isAtPrompt || !isStatement || mistakes.length === 0 || options.force || !strict) {
-    for (const finding of withoutRepeats(isAtPrompt ? found : mistakes))
+    for (const finding of withoutRepeats(isAtPrompt ? found.filter((each) => !isSideEffect(each)) : mistakes))
       session.tell({ level: 'warning', code: finding.code, text: withHint(finding) });
     return true;
   }

@@ -8,7 +8,7 @@ import { Workspace } from '../../../lib/editing/workspace.js';
 import { list, maybe, object, text, type ValueOf } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import type { Expectation } from '../../grammar/expectation.js';
-import { command } from '../../level.js';
+import { type CommandResult, command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { type Paint, PLAIN } from '../../syntax/paint.js';
 import { ConfigurationPrinter } from '../../syntax/printer.js';
@@ -130,7 +130,7 @@ export const SHOW = command({
   effect: 'reads',
   printsData: true,
   grammar: many(word(SHOWN)),
-  async run(words, session): Promise<{ value: string | DescribedConfiguration | FlatConfiguration }> {
+  async run(words, session): Promise<CommandResult<string | DescribedConfiguration | FlatConfiguration>> {
     const stored = await session
       .workspace()
       .catch(async (error: unknown) => (await import('./stored.js')).storedConfiguration(session, error));
@@ -159,10 +159,9 @@ export const SHOW = command({
       );
       return { value: session.answer ? { values } : flatText(values, session.console.paint) };
     }
-    if (selectors.join() === 'changed' && session.isOnTerminal)
-      return { value: await stagedDiff(session, stored, secret) };
     if (!session.answer) {
-      return { value: await shownText(session, workspace, selectors, session.console.paint, secret) };
+      const onTerminal = selectors.join() === 'changed' ? () => stagedDiff(session, stored, secret) : undefined;
+      return { value: await shownText(session, workspace, selectors, session.console.paint, secret), onTerminal };
     }
     const { printer, objects } = await selection(session, workspace, selectors, secret);
     return { value: describeObjects(printer, objects, secret) };

@@ -2,7 +2,6 @@ import { ignoredAdvice } from '../../../lib/command/crm-conf.js';
 import { checkSettings } from '../../change/settings.js';
 import { nothing } from '../../grammar/argument.js';
 import { command, type Message } from '../../level.js';
-import type { Session } from '../../session.js';
 
 export const VERIFY = command({
   name: 'verify',
@@ -32,7 +31,7 @@ export const VERIFY = command({
     const messages: Message[] = [...problems, ...advice];
     const failed = !(accepted || isExcused) || session.conflict !== undefined;
     return {
-      messages: [...messages, ...verdictOf(session, failed, messages)],
+      messages: [...messages, ...verdictOf(failed, messages)],
       failed,
       reason: session.conflict ? 'conflict' : 'invalid',
     };
@@ -40,11 +39,11 @@ export const VERIFY = command({
 });
 
 /** The last line of `verify` on a terminal. */
-export function verdictOf({ isOnTerminal }: Session, failed: boolean, found: readonly Message[] = []): Message[] {
+export function verdictOf(failed: boolean, found: readonly Message[] = []): Message[] {
   const counts = (['error', 'warning'] as const).flatMap((wanted) => {
     const { length } = found.filter(({ level }) => level === wanted);
     return length > 0 ? `${length} ${wanted}${length === 1 ? '' : 's'}` : [];
   });
   const text = `the configuration is ${failed ? 'not ' : ''}valid${counts.length > 0 ? ` (${counts.join(', ')})` : ''}`;
-  return isOnTerminal ? [{ level: 'info', text }] : [];
+  return [{ level: 'info', text, only: 'terminal' }];
 }

@@ -73,8 +73,8 @@ export const INCIDENTS = command({
     if (session.options.format !== 'text') return { value, messages };
     const full = incidentsText(value, Number.POSITIVE_INFINITY);
     const shown = options.all ? full : incidentsText(value);
-    const hint = session.isOnTerminal && shown !== full ? 'Add --all to list every resource.\n' : '';
-    return { value: shown + hint, messages };
+    const hint = shown !== full ? 'Add --all to list every resource.\n' : '';
+    return { value: shown, onTerminal: () => shown + hint, messages };
   },
   output: list('incident', INCIDENT),
 });

@@ -42,9 +42,10 @@ export const STATUS = command({
   async run(_, session): Promise<CommandResult<{ readonly nodes: readonly LabNodeStatus[] }>> {
     await loadTables(session);
     const lab = openLab(session);
-    return { value: { nodes: [...(await lab.status()), ...lab.remoteStatus()] } };
+    const nodes = [...(await lab.status()), ...lab.remoteStatus()];
+    return { value: { nodes }, onTerminal: () => nodeTable(nodes) };
   },
-  render: { text: ({ nodes }, session) => (session.isOnTerminal ? nodeTable(nodes) : nodes.map(line).join('')) },
+  render: { text: ({ nodes }) => nodes.map(line).join('') },
 });
 
 const SHELL_METACHARACTERS = /[\s=|&;<>()$`"'\\*?[\]{}~#!]/;

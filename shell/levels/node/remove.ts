@@ -86,8 +86,7 @@ async function withPlan(
   const isDryRun = question === undefined;
   // A forced command may be an emergency.
   const isNeeded = isDryRun || (force ? follow : session.canAsk);
-  const plan = isNeeded ? await nodePlan(session, command) : undefined;
-  if (plan) showNodePlan(session, plan, isDryRun);
+  const plan = isNeeded ? showNodePlan(session, await nodePlan(session, command), isDryRun) : undefined;
   if (isDryRun) return remarks('Dry run: nothing was changed');
   if (!force && !(await session.ask(question))) return unconfirmed(session);
   return followingNodes(session, plan, act);

@@ -17,6 +17,7 @@ import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { linesText, rejection, remarks } from '../../result.js';
 import type { Session } from '../../session.js';
+import { inForm } from '../../show.js';
 import {
   isNodeIn,
   namesResources,
@@ -136,9 +137,9 @@ async function constrain(
   }
   const { relocated } = await relocateNow(session, ids, { action, node, lifetime, force, pins: true });
   const bans = relocated.flatMap(({ ban }) => ban ?? []);
-  const isBrief = action === 'move' || session.isOnTerminal;
-  if (!isBrief && !session.answer) session.narrate(linesText(bans.flatMap((ban) => banLines(ban))));
-  if (isBrief && session.isOnTerminal) session.narrate(linesText(lifetimeLines(relocated[0]?.preference ?? bans[0])));
+  const explained = (): string => (action === 'move' ? '' : linesText(bans.flatMap((ban) => banLines(ban))));
+  const brief = (): string => linesText(lifetimeLines(relocated[0]?.preference ?? bans[0]));
+  if (!session.answer) session.narrate(await inForm(session, explained, brief));
   for (const ban of action === 'move' && node !== undefined ? bans : [])
     session.say('warning', `force also bans ${ban.resource} from ${ban.node}, so it cannot fail over to that node`);
   const place = node === undefined ? '' : ` to ${node}`;

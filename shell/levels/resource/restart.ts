@@ -13,7 +13,6 @@ import {
   unmanagedPart,
 } from '../../../lib/waiting/waiting.js';
 import { operate } from '../../change/immediate.js';
-import { reportingOf } from '../../change/options.js';
 import type { CommandResult } from '../../level.js';
 import { failure, rejection } from '../../result.js';
 import type { Session } from '../../session.js';
@@ -45,7 +44,7 @@ export async function restartSelected(session: Session, words: readonly string[]
     return rejection('refused', `--if-plan admits one change, but ${toStart.join(', ')} would be started by another`);
   const problems = [...(await restart(session, running)), ...(await start(session, toStart))];
   // It has waited by itself, and not for unrelated resources.
-  if (reportingOf(session) === 'wait') session.change.hasCommitted = false;
+  session.change.add({ kind: 'settled' });
   return problems.length > 0 ? failure(...problems) : undefined;
 }
 
@@ -78,7 +77,7 @@ async function restart(session: Session, ids: readonly string[]): Promise<string
     if (!problems) session.say('info', `ordering ${ids.join(', ')} to restart`);
     problems = [];
     const announce = (): undefined => {
-      session.change.isAwaited = true;
+      session.change.add({ kind: 'awaited' });
     };
     const result = await restartResources(client, await waiterOf(session), { ids, reviewed, announce });
     for (const text of result.warnings) session.say('warning', text);

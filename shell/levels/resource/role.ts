@@ -16,7 +16,7 @@ async function startOrStop(session: Session, words: readonly string[], kind: 'st
   if (!(await setMeta(session, words, 'target-role', kind === 'start' ? 'Started' : 'Stopped')))
     return { failed: true };
   // If edits were already staged, this change is staged too, so there is nothing to wait for.
-  if (!session.change.hasCommitted || session.openWorkspace?.isChanged) return {};
+  if (!session.change.has('changed') || session.openWorkspace?.isChanged) return {};
   const workspace = await session.workspace();
   return { goals: selectResources(workspace, words, 'templates').map((id) => ({ kind, id })) };
 }

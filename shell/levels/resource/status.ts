@@ -65,9 +65,7 @@ export const OPERATIONS = command({
 async function showOmittedConstraints(session: Session, id: string): Promise<void> {
   const { omittedConstraints } = await import('../../describe/constraints.js');
   for (const text of omittedConstraints(await currentCib(session), id, session.now().getTime())) {
-    // Scripts parse the tool's output.
-    if (session.answer || session.isOnTerminal) session.say('info', text);
-    else session.console.err(`INFO: ${text}\n`);
+    session.messages.addBeside({ level: 'info', text });
   }
 }
 

@@ -20,10 +20,10 @@ function withoutRepeatedCauses(explanation: Explanation): Explanation {
 }
 
 /** A single command has no pager, so details that would scroll the cause and the fix off its terminal are omitted. */
-function whyText(found: Explanation, { isOnTerminal, prompter, line, console }: Session): string {
-  const explanation = isOnTerminal ? withoutRepeatedCauses(found) : found;
+function whyText(found: Explanation, { prompter, line, console }: Session): string {
+  const explanation = withoutRepeatedCauses(found);
   const isProblem = !explanation.runs || explanation.remedy || explanation.waits || explanation.outputs;
-  if (!isProblem || !isOnTerminal || prompter || line > 0 || !console.rows) return explanationText(explanation);
+  if (!isProblem || prompter || line > 0 || !console.rows) return explanationText(explanation);
   const { summary, details } = explanationParts(explanation);
   const paragraphs = [summary, ...details.split(/(?<=\n)\n/)];
   const room = console.rows - RESERVED_ROWS;
@@ -63,11 +63,15 @@ export const WHY = command({
       const found = await withIgnoredFailures(session, cluster, explain(cluster, id, node, { isLive }));
       explanations.push(await withOutputs(session, cluster, found, secret));
     }
-    return { value: oneOrList(explanations) };
+    const value = oneOrList(explanations);
+    return { value, onTerminal: Array.isArray(value) ? undefined : () => whyText(value, session) };
   },
   output: oneOrListOf('explanation', EXPLANATION),
   render: {
-    text: (value: Explanation | Explanation[], session) =>
-      Array.isArray(value) ? value.map((each) => explanationText(each)).join('\n') : whyText(value, session),
+    text: (value: Explanation | Explanation[]) =>
+      [value]
+        .flat()
+        .map((each) => explanationText(each))
+        .join('\n'),
   },
 });

@@ -1,7 +1,7 @@
 import type { Consequence } from '../../../lib/prediction/audit.js';
 import { either, flag, list, maybe, number, object, oneOf, text } from '../../../lib/shape/shape.js';
 import { flags } from '../../grammar/argument.js';
-import { command } from '../../level.js';
+import { type CommandResult, command } from '../../level.js';
 import { stagedCib, warnIfUnreliable } from '../schedule.js';
 
 const RESOURCES = list('resource', text());
@@ -65,7 +65,7 @@ export const AUDIT = command({
       detection: maybe(number('Seconds until a failure counts, if the monitor has max-fail-ignore')),
     }),
   ),
-  async run(given, session) {
+  async run(given, session): Promise<CommandResult<Consequence[] | string>> {
     const { audit, auditSize, existingFaults, harmsOnlyPinned, isHarmful, unnoticedCrashes } = await import(
       '../../../lib/prediction/audit.js'
     );
@@ -75,7 +75,7 @@ export const AUDIT = command({
     const { present, start, timing } = await timedBaseline(session, await stagedCib(session));
     await warnIfUnreliable(session, await session.cib());
     const isText = session.options.format === 'text';
-    const progress = session.isOnTerminal ? session.console.progress : undefined;
+    const { progress } = session.audience;
     const faults = existingFaults(present, start);
     for (const fault of faults) session.say('error', fault);
     for (const warning of fencingWarnings(start.cluster)) session.say('warning', warning);
@@ -93,13 +93,14 @@ export const AUDIT = command({
     progress?.('');
     const summary = auditSummary(consequences, faults, unnoticed);
     if (consequences.length === 0) session.say('error', summary.trimEnd());
-    else if (isText)
-      session.console.out(summary + auditDetails(consequences, start.cib, given.has('full'), session.isOnTerminal));
+    const report = (namesServices: boolean): string =>
+      summary + auditDetails(consequences, start.cib, given.has('full'), namesServices);
     const failsAudit = (each: Consequence): boolean =>
       isHarmful(each) && !(given.has('allow-pinned') && harmsOnlyPinned(each));
     const findsHarm = consequences.some(failsAudit);
     if (findsHarm && !isText) session.say('error', summary.trimEnd());
     const failed = faults.length > 0 || consequences.length === 0 || findsHarm;
-    return { failed, ...(isText ? {} : { value: consequences }) };
+    if (!isText) return { failed, value: consequences };
+    return consequences.length === 0 ? { failed } : { failed, value: report(false), onTerminal: () => report(true) };
   },
 });

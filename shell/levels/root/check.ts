@@ -2,7 +2,8 @@ import { list, maybe, number, object, oneOf, text } from '../../../lib/shape/sha
 import type { Grammar } from '../../grammar/argument.js';
 import { FILE } from '../../grammar/expectation.js';
 import { type GivenOptions, withOptions } from '../../grammar/options.js';
-import { command } from '../../level.js';
+import { type CommandResult, command } from '../../level.js';
+import type { SourceFinding } from '../../source/check.js';
 import { VAR_OPTION } from '../variable-option.js';
 
 export const SNAPSHOT_OPTION = {
@@ -76,7 +77,7 @@ export const CHECK = command({
       source: maybe(text('The line of the file')),
     }),
   ),
-  async run({ options, words }, session) {
+  async run({ options, words }, session): Promise<CommandResult<SourceFinding[] | string>> {
     const { checkFiles, findingsText } = await import('../../source/check.js');
     const { readVariables } = await import('../../source/variable-files.js');
     const offline = session.fork();
@@ -84,7 +85,10 @@ export const CHECK = command({
     const findings = await checkFiles(offline, words, await readVariables(options.vars, options.var));
     const failed = findings.some(({ severity }) => severity === 'error' || (options.strict && severity === 'warning'));
     if (session.options.format !== 'text') return { value: findings, failed, reason: 'invalid' };
-    session.console.out(findingsText(findings, session));
-    return { failed };
+    return {
+      value: findingsText(findings, session, false),
+      onTerminal: () => findingsText(findings, session, true),
+      failed,
+    };
   },
 });

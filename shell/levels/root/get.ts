@@ -149,11 +149,13 @@ export const GET = command<Query, Rows | string>({
     if (session.options.format !== 'text') return { value: rows };
     const { constraintsTable, EXPENDABLE, rowsTable, servicesTable, tabSeparated } = await import('./rows-text.js');
     const columns = Object.keys(COLUMNS[name]);
-    if (!session.isOnTerminal) return { value: tabSeparated(columns, rows, hasHeader) };
-    if (rows.length === 0) return { value: `No ${name}\n` };
     const { console } = session;
-    if (name === 'constraints') return { value: constraintsTable(rows as Row<'constraints'>[], console) };
-    if (name === 'services') return { value: servicesTable(rows as Row<'services'>[], console) };
-    return { value: rowsTable(columns, rows, console, EXPENDABLE[name]) };
+    const onTerminal = (): string => {
+      if (rows.length === 0) return `No ${name}\n`;
+      if (name === 'constraints') return constraintsTable(rows as Row<'constraints'>[], console);
+      if (name === 'services') return servicesTable(rows as Row<'services'>[], console);
+      return rowsTable(columns, rows, console, EXPENDABLE[name]);
+    };
+    return { value: tabSeparated(columns, rows, hasHeader), onTerminal };
   },
 });

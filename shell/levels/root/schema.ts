@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { anything, either, list, object, text } from '../../../lib/shape/shape.js';
 import { many, word } from '../../grammar/argument.js';
 import { free } from '../../grammar/expectation.js';
-import { type Command, command, isLevel, type Level, mayEdit } from '../../level.js';
+import { type Command, type CommandResult, command, isLevel, type Level, mayEdit } from '../../level.js';
 import { allEntries } from '../../lookup.js';
 import type { Session } from '../../session.js';
 import { loadTables, table } from '../../terminal/table.js';
@@ -20,7 +20,7 @@ async function commandsBelow(top: Level, path: string): Promise<QualifiedCommand
   );
 }
 
-async function schemaFor(words: readonly string[], session: Session): Promise<unknown> {
+async function schemaFor(words: readonly string[], session: Session): Promise<CommandResult> {
   const { resolve } = await import('../../help.js');
   const found = await resolve([session.stack[0] as Level], words);
   if (!found) throw new CibError('EINVAL', `unknown command '${words.join(' ')}'`);
@@ -28,12 +28,12 @@ async function schemaFor(words: readonly string[], session: Session): Promise<un
   const isText = session.options.format === 'text';
   if ('level' in found) {
     const commands = await commandsBelow(found.level, path);
-    return isText ? commandsText(commands, session) : catalogue(commands);
+    return isText ? commandsText(commands, session) : { value: await catalogue(commands) };
   }
   const { command } = found;
-  if (isText) return commandText(command, path);
+  if (isText) return { value: await commandText(command, path) };
   const { documentSchema } = await import('../../answer/schema.js');
-  return documentSchema(path, command.summary, command.output, mayEdit(command));
+  return { value: documentSchema(path, command.summary, command.output, mayEdit(command)) };
 }
 
 async function catalogue(commands: readonly QualifiedCommand[]) {
@@ -47,12 +47,12 @@ async function catalogue(commands: readonly QualifiedCommand[]) {
   };
 }
 
-async function commandsText(commands: readonly QualifiedCommand[], session: Session): Promise<string> {
+async function commandsText(commands: readonly QualifiedCommand[], session: Session): Promise<CommandResult> {
   const { kindOf } = await import('../../answer/outline.js');
   const rows = commands.map(({ name, command: { output } }) => [name, output ? kindOf(output) : '-'] as const);
-  if (!session.isOnTerminal) return rows.map(([name, kind]) => `${name.padEnd(32)} ${kind}\n`).join('');
   await loadTables(session);
-  return table(['COMMAND', 'RESULT'], rows);
+  const value = rows.map(([name, kind]) => `${name.padEnd(32)} ${kind}\n`).join('');
+  return { value, onTerminal: () => table(['COMMAND', 'RESULT'], rows) };
 }
 
 async function commandText({ summary, output }: Command, path: string): Promise<string> {
@@ -82,5 +82,5 @@ export const SCHEMA = command({
     }),
     anything('A JSON Schema'),
   ),
-  run: async (words, session) => ({ value: await schemaFor(words, session) }),
+  run: schemaFor,
 });

@@ -22,7 +22,7 @@ export const SNAPSHOT = command({
     const source = session.env['CIB_file'];
     if (source && existsSync(file) && realpathSync(source) === realpathSync(file))
       throw new CibError('EINVAL', `${file} is the CIB in use, and would lose its passwords: name another file`);
-    const progress = (line: string): void => void (session.isOnTerminal && session.console.progress?.(line));
+    const progress = (line: string): void => session.audience.progress?.(line);
     const { cib, agents, masked, warnings } = await takeSnapshot(session, {
       onlyConfigured: given.has('configured'),
       obscurePattern: (await session.preferences()).get('core.obscure_pattern'),

@@ -24,6 +24,7 @@ import { oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
 import { failure, rejection, succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
+import { inForm } from '../../show.js';
 import { runTool, showTool } from '../../tool.js';
 import { refuseUnknown } from '../arguments.js';
 
@@ -102,7 +103,14 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
     ...(cib ? unwatchedWarnings(cib, now) : []),
   ].join('\n');
   if (isText) showWaits(session, waits);
-  if (isText && session.isOnTerminal) await showHints(session, waits);
+  const hints =
+    isText &&
+    (await inForm(
+      session,
+      () => '',
+      () => hintsText(session, waits),
+    ));
+  if (hints) session.console.out(hints);
   if (text === '') return;
   if (isText) session.console.out(`\n${text}\n`);
   else session.say('warning', text);
@@ -111,18 +119,16 @@ async function showNotices(session: Session, isText: boolean): Promise<void> {
 /** Waits are common and name nodes and resources, so they stay out of the text that scripts search. */
 function showWaits(session: Session, waits: readonly Wait[]): void {
   const text = waitLines(waits.filter((wait) => wait.kind !== 'peer' && isLasting(wait))).join('\n');
-  if (text === '') return;
-  if (session.isOnTerminal) session.console.out(`\n${text}\n`);
-  else session.say('warning', text);
+  if (text !== '') session.messages.addBeside({ level: 'warning', text }, text);
 }
 
-async function showHints(session: Session, waits: readonly Wait[]): Promise<void> {
+async function hintsText(session: Session, waits: readonly Wait[]): Promise<string> {
   const { statusHints } = await import('./status-hints.js');
   const { secretNames } = await import('../secrets.js');
   const hints = await statusHints(session, waits, session.now().getTime(), await secretNames(session)).catch(
     ignoreCibError,
   );
-  if (hints?.length) session.console.out(`\n${hints.join('\n')}\n`);
+  return hints?.length ? `\n${hints.join('\n')}\n` : '';
 }
 
 const waitElement = ({ elapsedSeconds, timeoutSeconds, ...texts }: Wait): Element =>
@@ -206,8 +212,8 @@ export const VERIFY = command({
     const simulation = ['-LjV', ...(words.includes('scores') ? ['-s'] : [])];
     const isValid = await showTool(session, 'crm_verify', ['-LVVV']);
     // On a terminal, the status that this prints would push the findings off the screen.
-    const isBrief = session.isOnTerminal && words.length === 0;
+    const isBrief = session.audience.isOnTerminal && words.length === 0;
     const failed = !(isBrief || (await showTool(session, 'crm_simulate', simulation))) || !isValid;
-    return { failed, messages: (await import('../configure/verify.js')).verdictOf(session, failed) };
+    return { failed, messages: (await import('../configure/verify.js')).verdictOf(failed) };
   },
 });

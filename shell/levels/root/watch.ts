@@ -19,7 +19,7 @@ export const WATCH = command({
   split: splitWhole,
   everywhere: true,
   async run(line, session) {
-    if (!session.isOnTerminal) throw new CibError('ENOTSUP', 'this command needs a terminal');
+    if (!session.audience.isOnTerminal) throw new CibError('ENOTSUP', 'this command needs a terminal');
     await (await import('../../terminal/watch.js')).watch(session, line);
   },
 });
