@@ -1,7 +1,8 @@
 /** How a terminal shows the help of the large levels: by task, with the everyday commands first. */
 
 export interface HelpLayout {
-  /** They follow the first group, and fit on a screen of 24 rows with it. */
+  /** Replaces the level's own paragraph, if that would not leave room for all on a screen of 24 rows. */
+  readonly lead?: string;
   readonly examples: readonly string[];
   /** The names of commands and levels, by heading. */
   readonly tasks: Readonly<Record<string, string>>;
@@ -21,20 +22,17 @@ export const HELP_LAYOUTS: Readonly<Record<string, HelpLayout>> = {
     legacy: 'cibstatus',
   },
   configure: {
+    lead: 'Edits are staged until `commit`. `help COMMAND` explains a command.',
     examples: ['set web.monitor.timeout 60s'],
     tasks: {
       Everyday: 'show set edit delete diff plan verify undo commit',
-      'Define resources': 'primitive group clone bundle rsc_template tag monitor ra',
-      'Define constraints': 'location colocation order rsc_ticket',
-      'Define cluster settings': 'property rsc_defaults op_defaults node fencing_topology alert',
-      'Control access': 'role acl_target acl_group',
+      Resources: 'primitive group clone bundle rsc_template tag monitor ra',
+      'Constraints and access': 'location colocation order rsc_ticket role acl_target',
+      'Cluster settings': 'property rsc_defaults op_defaults node fencing_topology alert',
       'Change objects': 'copy unset modgroup rename filter xpath xml assist erase',
-      Inspect: 'get_property graph blame history',
-      Test: 'audit test rsctest',
-      'Manage staged edits and commits': 'confirm resume cib',
-      'Files and schemas': 'apply load save schema upgrade',
+      'Inspect and test': 'get_property graph blame history simulate audit test rsctest',
+      'Commits and files': 'confirm rollback resume cib apply load save schema upgrade',
     },
-    legacy: 'ms user default-timeouts template cibstatus',
   },
   resource: {
     examples: ['why web', 'move web node2', 'clear web', 'cleanup web'],
@@ -81,7 +79,7 @@ export function groupedByTask<Entry extends { readonly name: string }>(
 ): [heading: string, entries: Entry[]][] {
   const named = (names: string): Entry[] =>
     names.split(' ').flatMap((name) => entries.filter((each) => each.name === name));
-  const headings = { ...tasks, More: '', Navigate: 'help ls cd up quit', Legacy: legacy };
+  const headings = { ...tasks, More: '', Legacy: legacy };
   const placed = new Set(Object.values(headings).flatMap(named));
   return Object.entries(headings)
     .map(([heading, names]): [string, Entry[]] => [

@@ -172,18 +172,28 @@ function levelText({ summary, help, levels, commands }: LevelHelp, paint: Paint)
   return `${parts.join('\n\n')}\n`;
 }
 
+/** The everyday commands have their summaries, and the others only their names, so that it fits on a screen. */
 function tasksText({ summary, help, levels, commands }: LevelHelp, layout: HelpLayout, paint: Paint): string {
   const { topic, header, block } = paint.help;
+  const nameOf = (entry: Named): string => (levels.includes(entry) ? `${entry.name}/` : entry.name);
   const entryText = (entry: Named): string => {
-    const name = levels.includes(entry) ? `${entry.name}/` : entry.name;
-    const column = 2 + Math.max(NAME_COLUMN, name.length + 1);
-    return row(name, wrap(entry.summary, SCREEN_WIDTH - column).join(`\n${' '.repeat(column)}`), paint);
+    const column = 2 + Math.max(NAME_COLUMN, nameOf(entry).length + 1);
+    return row(nameOf(entry), wrap(entry.summary, SCREEN_WIDTH - column).join(`\n${' '.repeat(column)}`), paint);
   };
-  const [everyday, ...others] = groupedByTask(layout, [...levels, ...commands]).map(([heading, entries]) =>
-    [header(`${heading}:`), ...entries.map(entryText)].join('\n'),
-  );
-  const examples = [header('Examples:'), ...layout.examples.map((line) => `  ${block(line)}`)].join('\n');
-  return `${[topic(summary), paragraphs(help), everyday, examples, ...others].join('\n\n')}\n`;
+  const [[heading, everyday] = ['', []], ...others] = groupedByTask(layout, [...levels, ...commands]);
+  const groupText = ([task, entries]: [string, Named[]]): string =>
+    wrap(`${task}: ${entries.map(nameOf).join(' ')}`, SCREEN_WIDTH - 2)
+      .join('\n  ')
+      .replace(`${task}:`, header(`${task}:`));
+  const lines = [
+    topic(summary),
+    paragraphs(layout.lead ?? help),
+    header(`${heading}:`),
+    ...everyday.map(entryText),
+    ...others.map(groupText),
+    `${header('Examples:')} ${layout.examples.map(block).join('\n          ')}`,
+  ];
+  return `${lines.join('\n')}\n`;
 }
 
 function matchesText({ matches }: Extract<Help, { kind: 'matches' }>, paint: Paint): string {

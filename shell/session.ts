@@ -103,7 +103,7 @@ export class Session implements SetupContext {
   editor: Editor | undefined;
   messages: MessageSink = new MessageSink(this);
   /** Why a `commit` has not written the staged edits. Then only another `commit` or the user's answer may. */
-  commitWithheld: 'failed' | 'was a dry run' | 'did not follow `plan`' | 'was not run for them' | undefined;
+  commitWithheld: 'failed' | 'was a dry run' | 'did not follow `plan`' | undefined;
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
   mayBeStale = false;
   /** What the current line has done to the cluster. */

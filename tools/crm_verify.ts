@@ -73,8 +73,13 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
   };
   const reported = new Set<string>();
   let verdict = await verifyCib(root, context.now().getTime(), {
-    invalid(found) {
+    async invalid(found) {
       findings.push(...found);
+      if (format === 'text' && (verbose || context.terminal) && !args.has('quiet')) {
+        const { schemaDiagnosis } = await import('../lib/editing/checks.js');
+        const isGiven = args.last('xml-file', 'xml-pipe', 'xml-text') !== undefined;
+        for (const line of await schemaDiagnosis(root, isGiven ? root : undefined, file)) report(`error: ${line}`);
+      }
       for (const { message } of found) report(`${message}\n`);
       if (verbose && format === 'text') for (const each of found) report(located(each, file));
     },
@@ -99,11 +104,8 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
   if (verdict !== 'valid' && !args.has('quiet')) {
     report(`Configuration ${VERDICTS[verdict]}${verbose ? '' : ' (-V may provide more detail)'}`);
   }
-  if (findings.length > 0 && format === 'text' && (verbose || context.terminal) && !args.has('quiet')) {
-    const { schemaDiagnosis } = await import('../lib/editing/checks.js');
-    const isGiven = args.last('xml-file', 'xml-pipe', 'xml-text') !== undefined;
-    for (const line of await schemaDiagnosis(root, isGiven ? root : undefined, file)) report(`error: ${line}`);
-  }
+  if (verdict !== 'no CIB' && context.terminal && netVerbosity > 0 && format === 'text' && !args.has('full'))
+    report('Add --full to check parameters and meta attributes too, as a commit does');
   return { valid: verdict === 'valid', findings, errors };
 }
 

@@ -30,7 +30,7 @@ export function targetRole(resource: Resource): Role | undefined {
     warnDeprecated(cluster, SOURCE, text, { id: resource.xml.id, word: value, option: 'target-role' });
     return undefined;
   }
-  const role = configuredRole(cluster, value);
+  const role = configuredRole(cluster, value, resource.xml.id);
   if (role === Role.unknown) {
     configError(cluster, SOURCE, `Ignoring 'target-role' for ${id} because '${value}' is not valid`, {
       code: 'setting-ignored',

@@ -11,6 +11,7 @@ import type { CommandResult } from '../level.js';
 import { branchToMerge, changeOfCopy } from '../levels/cib/commit.js';
 import { withStaged } from '../levels/cib/present.js';
 import { openCluster, readShadow, withCluster } from '../levels/cib/shadow.js';
+import { hasInjectedEvents } from '../levels/cibstatus/draft.js';
 import type { CommitWords } from '../levels/commit-words.js';
 import { type Preview, previewOf } from '../plan/preview.js';
 import { report } from '../report.js';
@@ -49,7 +50,7 @@ export const planOfCopy = (session: Session, shadow: Shadow, words: CommitWords)
 export const planOfCommit = async (session: Session, staged: Edits, options: ReviewOptions): Promise<Plan> =>
   planFor(session, await session.cib(), staged, options);
 
-/** In a shadow copy, this is the plan of `cib commit` after `commit`, if the copy's cluster is within reach. */
+/** In a shadow copy, this is the plan of `cib commit`, if the copy's cluster is within reach. */
 export async function planOfStaged(session: Session, staged: Edits, words: CommitWords): Promise<Plan> {
   if (session.env['CIB_shadow']) {
     const shadow = withStaged(await readShadow(session), staged);
@@ -81,6 +82,8 @@ export async function planResult(
   session.messages.holdWarnings();
   for (const text of warnings) session.say('warning', text);
   showVerdict(session, verdict);
+  if (hasInjectedEvents(session))
+    session.say('warning', 'a plan ignores the events of `cibstatus`; `configure simulate` shows their effect');
   if (at !== undefined) session.say('info', `the rules are evaluated at ${momentText(at)}; such a plan has no id`);
   const value = await previewOf(plan, known);
   const hasChanges = value.changes.length > 0 || value.schema !== undefined || (impact?.effects.length ?? 0) > 0;

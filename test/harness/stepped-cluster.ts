@@ -53,6 +53,8 @@ interface Operation {
 
 export interface Caller {
   /** Answers crm's questions, as at the prompt. */
+  /** The height of the terminal that gets the output. */
+  readonly rows?: number;
   readonly prompter?: (question: string) => Promise<string>;
   readonly user?: string;
   readonly env?: Record<string, string>;
@@ -112,7 +114,7 @@ export class SteppedCluster {
   }
 
   /** Run a line of crm, pcs or a tool, split at spaces. */
-  async run(line: string, { user, step, prompter, env = {} }: Caller = {}): Promise<Outcome> {
+  async run(line: string, { user, step, prompter, rows, env = {} }: Caller = {}): Promise<Outcome> {
     const [program = '', ...args] = line.split(' ');
     const client = this.client(async (request) => {
       await step?.('request');
@@ -129,6 +131,7 @@ export class SteppedCluster {
         env: { ...env, CIB_file: '' },
         options: { ...options, settings: [['core.ignore_missing_metadata', 'yes'], ...(options.settings ?? [])] },
         clock: () => this.time,
+        ...(rows && { rows }),
         outside: { sleep, daemons, currentDc: async () => 'n1', cib: async () => client },
       });
       session.prompter = prompter;

@@ -12,7 +12,7 @@ export async function schemaDiagnosis(cib: Element, input: Element | undefined, 
   const given = [...(input?.walk() ?? [])];
   const lineOf = (element: Element): number | undefined =>
     (input === cib ? element : given.find(({ name, id }) => name === element.name && id === element.id))?.line;
-  return (await violationsIn({ cib })).map(({ text }) => {
+  return (await violationsIn({ cib }, input === cib)).map(({ text }) => {
     const element = elements.get(text);
     if (!element) return text;
     const line = lineOf(element);

@@ -18,7 +18,7 @@ import { type CheckFinding, finding } from './finding.js';
 /** Receives the results of a verification as they are found. */
 export interface Listener {
   /** Schema violations. */
-  invalid(findings: readonly SchemaFinding[]): void;
+  invalid(findings: readonly SchemaFinding[]): Promise<void> | void;
   /** An error or warning other than a schema violation. */
   fault(finding: CheckFinding): void;
   remark(text: string): void;
@@ -134,7 +134,7 @@ class Verifier {
     try {
       const findings = await validateConfigured(cib);
       if (findings.length === 0) return true;
-      this.listener.invalid(findings);
+      await this.listener.invalid(findings);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
       this.fault(finding('cib-unusable', error.message));

@@ -18,14 +18,17 @@ import { schemaFaults } from './values.js';
 export const validate = async (workspace: Pick<Workspace, 'cib'>): Promise<string[]> =>
   (await violationsIn(workspace)).map(({ text }) => text);
 
-/** As `validate`, with the object and the word at fault. */
-export async function violationsIn(workspace: Pick<Workspace, 'cib'>): Promise<CheckFinding[]> {
+/**
+ * As `validate`, with the object and the word at fault.
+ * @param hasLines the elements' line numbers are those of the user's text
+ */
+export async function violationsIn(workspace: Pick<Workspace, 'cib'>, hasLines = false): Promise<CheckFinding[]> {
   const { validateConfigured } = await import('../../../cib/schema/validate.js');
   const findings = await validateConfigured(workspace.cib);
   if (findings.length === 0) return [];
   const { retiredOptions } = await import('./retired.js');
   const explained = [
-    ...(await duplicateIds(workspace.cib)),
+    ...(await duplicateIds(workspace.cib, hasLines)),
     ...schemaFaults(workspace.cib),
     ...retiredOptions(workspace.cib),
     ...missingTargets(workspace.cib),
@@ -54,17 +57,24 @@ export async function validateMerge(current: Element, merged: Element): Promise<
 }
 
 /** Duplicate ids, for which the schema's own errors are hard to understand. */
-async function duplicateIds(cib: Element): Promise<CheckFinding[]> {
+async function duplicateIds(cib: Element, hasLines: boolean): Promise<CheckFinding[]> {
   const version = versionOf(cib.get('validate-with'));
   if (version === undefined) return [];
   const { ReferenceIndex } = await import('../../../cib/references/index.js');
   return ReferenceIndex.of(cib, version)
     .repeated()
     .map(({ id, element, first }) => ({
-      ...finding('id-duplicate', `${pathOf(element)}: the id ${id} is already used by ${pathOf(first)}`),
+      ...finding('id-duplicate', duplicateText(id, first, element, hasLines)),
       object: enclosingObject(element)?.id,
       word: id,
     }));
+}
+
+function duplicateText(id: string, first: Element, second: Element, hasLines: boolean): string {
+  const [earlier, later] = [pathOf(first), pathOf(second)];
+  const lines = hasLines && first.line !== second.line && `lines ${first.line} and ${second.line}`;
+  if (lines) return `${lines} have the same id ${id} (${earlier === later ? later : `${earlier} and ${later}`})`;
+  return `${later}: the id ${id} is already used by ${earlier === later ? `an earlier ${first.name} beside it` : earlier}`;
 }
 
 /** References that the schema would report as unknown IDREFs. */

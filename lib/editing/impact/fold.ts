@@ -24,21 +24,20 @@ export function withGroups(impact: Impact, before: Element, after: Element): Imp
   return { ...impact, [GROUPS]: new Map([...deleted, ...groups]) };
 }
 
-/** @param repeated stands for a cause that the line above has */
-export function folding(impact: Impact, repeated: readonly string[] = ['same cause']): Fold {
+export function folding(impact: Impact): Fold {
   const groups = impact[GROUPS];
   if (!groups) return (effects) => effects;
   return (effects) => {
     const lines = foldInstances(foldMembers(effects, groups));
-    return isLongPlan(impact) ? withoutRepeatedCauses(lines, repeated) : lines;
+    return isLongPlan(impact) ? withoutRepeatedCauses(lines) : lines;
   };
 }
 
 export const foldedImpactText = (impact: Impact, isShadow = false): string =>
-  impactText(impact, isShadow, folding(impact, []));
+  impactText(impact, isShadow, folding(impact));
 
-const withoutRepeatedCauses = (lines: readonly Effect[], repeated: readonly string[]): Effect[] =>
-  lines.map((line, at) => (line.cause && line.cause === lines[at - 1]?.cause ? withCause(line, repeated) : line));
+const withoutRepeatedCauses = (lines: readonly Effect[]): Effect[] =>
+  lines.map((line, at) => (line.cause && line.cause === lines[at - 1]?.cause ? withCause(line, 'same cause') : line));
 
 const actionOf = (effect: Effect): string =>
   [
@@ -75,8 +74,7 @@ function foldMembers(effects: readonly Effect[], groups: GroupIndex): Effect[] {
     const group = wholeGroup(groups, subjects.map(withoutInstance));
     // That members follow each other needs no mention.
     const causes = causesOf(all).filter(
-      (cause) =>
-        !subjects.includes(/^(?:required|unrunnable|\S+ must run with|colocation with) (\S+)/.exec(cause)?.[1] ?? ''),
+      (cause) => !subjects.includes(/^\S+ (?:depends on|must run with) ([^\s,]+)/.exec(cause)?.[1] ?? ''),
     );
     const subject = group ? `group ${group.id}${instanceOf(first)}` : subjects.join(', ');
     // A member's own cause leaves out its name, which those of the later members give.

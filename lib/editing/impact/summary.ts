@@ -1,4 +1,5 @@
 /** The summary of one transition, as effects. */
+
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { TransitionChange, Verb } from '../../../cib/cluster/model/graph.js';
@@ -6,6 +7,7 @@ import { withoutEach } from '../../../cib/order/lists.js';
 import { stalledResources } from '../../scheduler/graph/stall.js';
 import { stopCause } from '../../services/explain/stop.js';
 import type { Effect } from './impact.js';
+import { plainReason } from './reasons.js';
 
 /** Actions that do not interrupt a service. */
 export const NON_DISRUPTIVE: ReadonlySet<Verb> = new Set(['Start', 'Promote', 'Migrate', 'Reload']);
@@ -33,7 +35,7 @@ export function effectsOf(cluster: Cluster): Effect[] {
     .map(effectOf)
     .map((effect) => {
       const resource = cluster.resourcesById.get(effect.subject);
-      return withCause(effect, resource && stopCause(resource, effect.reason));
+      return withCause(effect, (resource && stopCause(resource, effect.reason)) ?? plainReason(effect.reason));
     })
     .map((effect) => (stalled.has(effect.subject) ? { ...effect, blocked: true } : effect));
 }

@@ -21,6 +21,8 @@ import { remarks } from '../../result.js';
 import type { Session } from '../../session.js';
 import type { CommitOption } from '../commit-words.js';
 import { type CommitWords, reportDeadline, withCommitWords } from '../commit-words.js';
+import { endStaging } from '../configure/commit.js';
+import { withStaged } from './present.js';
 import { readShadow, SHADOW, switchCib, withCluster } from './shadow.js';
 
 /** An optional shadow name, then options. A word that matches both an existing shadow and an option is the name. */
@@ -44,7 +46,7 @@ export const COMMIT = command({
   // The comment is stored separately.
   recordsNoArguments: true,
   summary: 'Commit a shadow copy to the cluster',
-  help: "Merges the edits of the copy (by default the one in use) with what changed in the cluster since the copy was made, verifies the result, shows its impact (on a terminal also its diff) and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy that you create and never try to edit is a backup: committing it reverts all later changes, which needs `replace`, or on a terminal your consent. A backup and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. So does an empty or imported copy, unless the history has its base. Without `replace`, such a copy is refused if it has edits and would also revert a recent command. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
+  help: "Merges the edits of the copy (by default the one in use, with its staged edits) with what changed in the cluster since the copy was made, verifies the result, shows its impact (on a terminal also its diff) and commits it as one change. If both sides changed the same setting, you choose or edit on a terminal; a script fails and nothing changes. `mine` or `theirs` resolves all conflicts, and `force` commits despite verification errors.\n\nA copy that you create and never try to edit is a backup: committing it reverts all later changes, which needs `replace`, or on a terminal your consent. A backup and `replace` overwrite the cluster's configuration, with a warning that names what was overwritten. So does an empty or imported copy, unless the history has its base. Without `replace`, such a copy is refused if it has edits and would also revert a recent command. `merge` never replaces.\n\nWith `test`, the merged result must pass the failover tests in that file, even with `force`. With `confirm`, the cluster rolls the commit back unless `confirm` follows within that many minutes (default 10). `log` shows the `comment` and the name of the copy.",
   examples: [
     'commit',
     'commit test theirs',
@@ -57,10 +59,9 @@ export const COMMIT = command({
   grammar: nameAndOptions(['merge', 'replace', 'mine', 'theirs', 'force', 'confirm', 'comment', 'test']),
   async run(words, session) {
     if (!words.name && !session.env['CIB_shadow']) throw new CibError('EINVAL', 'There is nothing to commit');
-    const shadow = await readShadow(session, words.name);
+    const shadow = await storingStaged(session, await readShadow(session, words.name), words);
     const { name } = shadow.store;
     const settings = await transactionSettings(session, words, `cib commit ${name}`);
-    warnOfStaged(session, shadow);
     const committed = await withCluster(session, async (client) => {
       const branch = await branchToMerge(session, shadow, client, words);
       if (branch && !branch.hasEdits) return commitNothing(session, client).then(() => undefined);
@@ -80,10 +81,8 @@ export const COMMIT = command({
     for (const warning of committed.warnings) session.say('warning', warning);
     if (session.previews) return undefined;
     // Keep the copy if a rollback may follow. Otherwise scripts expect to continue on the live CIB.
-    if (session.temporaryShadow && isInUse(session, shadow) && !words.confirmWithin) {
+    if (session.temporaryShadow && isInUse(session, shadow) && !words.confirmWithin)
       await switchCib(session, undefined);
-      if (session.openWorkspace?.isChanged) session.commitWithheld = 'was not run for them';
-    }
     if (!session.openWorkspace?.isChanged) await session.useShadow(session.env['CIB_shadow']);
     const text = `${session.command}: committed '${name}' shadow CIB to the cluster`;
     session.tell({ level: 'info', text, ...(committed.version && { only: 'program' }) });
@@ -97,9 +96,26 @@ const isInUse = ({ env }: Session, { store }: Shadow): boolean => env['CIB_shado
 const hasStagedEdits = (session: Session, shadow: Shadow): boolean =>
   isInUse(session, shadow) && session.openWorkspace?.isChanged === true;
 
-export function warnOfStaged(session: Session, shadow: Shadow): void {
-  if (hasStagedEdits(session, shadow))
-    session.say('warning', 'staged edits are not in the shadow copy until `configure commit`');
+/** The copy with the edits that are staged for it. */
+export const withItsStaged = async (session: Session, shadow: Shadow): Promise<Shadow> =>
+  hasStagedEdits(session, shadow) ? withStaged(shadow, await session.workspace()) : shadow;
+
+/** Writes those edits to the copy first, because a commit makes the copy's content its base. The commit verifies them. */
+async function storingStaged(session: Session, shadow: Shadow, { prefer }: CommitWords): Promise<Shadow> {
+  if (session.previews || !hasStagedEdits(session, shadow)) return withItsStaged(session, shadow);
+  const { Transaction } = await import('../../../lib/editing/transaction.js');
+  const { lineOptions, now } = session;
+  const workspace = await session.workspace({ showsConflicts: false });
+  const policy = await conflictPolicy(session, `cib commit ${shadow.store.name}`, prefer);
+  // The line's options are meant for the cluster.
+  session.lineOptions = undefined;
+  try {
+    await new Transaction(await session.cib(), workspace, { ...policy, now, checks: 'none' }).commit({});
+  } finally {
+    session.lineOptions = lineOptions;
+  }
+  await endStaging(session, workspace);
+  return readShadow(session, shadow.store.name);
 }
 
 /** @returns undefined if the copy replaces the cluster's configuration instead */

@@ -35,6 +35,8 @@ export async function simulatedStatus(session: Session): Promise<Element | undef
   return draft && (await readCib(draft.file)).child('status');
 }
 
+export const hasInjectedEvents = (session: Session): boolean => (drafts.get(session)?.changes.size ?? 0) > 0;
+
 export const pathOf = (origin: string, { env }: Session): string =>
   origin.startsWith('shadow:') ? shadowFile(origin.slice('shadow:'.length), env) : origin;
 

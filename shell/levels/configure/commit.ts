@@ -1,6 +1,7 @@
 import type { Version } from '../../../cib/operations/request.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { TransactionSettings } from '../../../lib/editing/transaction.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { commitNothing, commitReviewed } from '../../change/commit.js';
 import { Declined, isInteractive } from '../../change/review.js';
 import { type ReviewOptions, transactionSettings } from '../../change/settings.js';
@@ -44,14 +45,19 @@ export async function commitEdits(session: Session, request: ReviewOptions): Pro
     await reportFailure(session, error);
     return false;
   }
-  keepSteps(session, workspace);
-  session.dropWorkspace();
-  if (workspace.isResumed && !session.previews)
-    await (await import('../../drafts/offer.js')).discardSavedEdits(session);
+  await endStaging(session, workspace);
   if (version) reportDeadline(session, request);
   else if (request.confirmWithin || isInteractive(session, request))
     session.say('info', 'no change is left to commit; the configuration is unchanged');
   return true;
+}
+
+/** After the staged edits have been written. */
+export async function endStaging(session: Session, workspace: Workspace): Promise<void> {
+  keepSteps(session, workspace);
+  session.dropWorkspace();
+  if (workspace.isResumed && !session.previews)
+    await (await import('../../drafts/offer.js')).discardSavedEdits(session);
 }
 
 async function reportFailure(session: Session, error: CibError): Promise<void> {

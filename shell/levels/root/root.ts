@@ -11,8 +11,9 @@ import { LSP } from './lsp.js';
 import { REPORT } from './report.js';
 import { SCHEMA } from './schema.js';
 import { SNAPSHOT } from './snapshot.js';
-import { STATUS, VERIFY } from './status.js';
+import { STATUS } from './status.js';
 import { TEST } from './test.js';
+import { VERIFY } from './verify.js';
 import { WATCH } from './watch.js';
 import { WEB } from './web.js';
 

@@ -18,7 +18,7 @@ import { droppedChanges, failedRollbacks } from '../../../lib/editing/journal.js
 import { HELD_HERE, isHeldHere } from '../../../lib/hosts/held.js';
 import { queryBlocks } from '../../../lib/status/blocks.js';
 import { queryWaits } from '../../../lib/status/waits.js';
-import { SIMULATION_OUTPUT, STATUS_OUTPUT } from '../../answer/tools.js';
+import { STATUS_OUTPUT } from '../../answer/tools.js';
 import { many, word } from '../../grammar/argument.js';
 import { oneOf } from '../../grammar/expectation.js';
 import { command } from '../../level.js';
@@ -197,23 +197,5 @@ export const STATUS = command({
     return status === 0 && (output !== '' || errorOutput === '')
       ? undefined
       : failure(`status: ${errorOutput.trim()} (rc=${status})`);
-  },
-});
-
-export const VERIFY = command({
-  name: 'verify',
-  summary: 'Verify the configuration with the scheduler',
-  help: 'Reports the problems that the scheduler finds in the current configuration. `scores` also shows the allocation scores.',
-  effect: 'reads',
-  grammar: { ...many(word({ ...oneOf('scores', ['scores']), dashes: 'tool' })), usage: '[scores]' },
-  output: SIMULATION_OUTPUT,
-  async run(words, session) {
-    refuseUnknown(words, ['scores']);
-    const simulation = ['-LjV', ...(words.includes('scores') ? ['-s'] : [])];
-    const isValid = await showTool(session, 'crm_verify', ['-LVVV']);
-    // On a terminal, the status that this prints would push the findings off the screen.
-    const isBrief = session.audience.isOnTerminal && words.length === 0;
-    const failed = !(isBrief || (await showTool(session, 'crm_simulate', simulation))) || !isValid;
-    return { failed, messages: (await import('../configure/verify.js')).verdictOf(failed) };
   },
 });

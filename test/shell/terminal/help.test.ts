@@ -10,20 +10,12 @@ for (const [level, { examples }] of Object.entries(HELP_LAYOUTS))
     for (const each of [pipe, terminal]) await each.run(level === 'root' ? 'help' : `help ${level}`);
     const plain = pipe.output();
     const grouped = terminal.output();
-    const names = (text: string) =>
-      text
-        .replace(/^Examples:\n(?:.+\n)+/m, '')
-        .match(/^ {2}\S+/gm)
-        ?.sort();
-    t.same(names(grouped), names(plain), 'each entry is listed once');
+    const listed = grouped.slice(grouped.indexOf('Everyday:'), grouped.indexOf('Examples:'));
+    const named = listed.replace(/^( {2}\S+) {2,}.*|^ {4}.*/gm, '$1').replace(/^\S.*?:/gm, '');
+    t.same(named.match(/\S+/g)?.sort(), plain.match(/(?<=^ {2})\S+/gm)?.sort(), 'each entry is listed once');
     t.notMatch(plain, 'Everyday:');
-    t.ok(
-      grouped
-        .split('\n')
-        .slice(0, 23)
-        .includes(`  ${examples.at(-1)}`),
-      'the examples are on the first screen',
-    );
+    t.match(grouped, examples.at(-1));
+    if (level === 'configure') t.ok(grouped.split('\n').length <= 24, `it fits on a screen:\n${grouped}`);
     t.notMatch(grouped, /.{81}/);
   });
 

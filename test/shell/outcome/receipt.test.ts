@@ -1,0 +1,77 @@
+import t from 'tap';
+import { DUMMY, deployed, shop } from './cluster.js';
+
+const TERMINAL = { rows: 40 };
+
+for (const option of ['', '-w ', '--follow '])
+  for (const line of [
+    'resource stop other',
+    'configure set other.params.fake 1',
+    'configure primitive new ocf:pacemaker:Dummy',
+  ])
+    t.test(`${option}${line} ends with one receipt, which has its revision`, async (t) => {
+      const { output } = await shop(t).run(`crm ${option}${line}`, TERMINAL);
+      t.equal(output.match(/^(?:The c|C)hange |^Committed/gm)?.length, 1, output);
+      t.match(output, /Change \d+\.\d+\.\d+ (?:was committed|went as planned)\.\n$/);
+    });
+
+t.test('a receipt names the failures that are cleared, and the services that run again or are down', async (t) => {
+  const { cluster } = await deployed(t, [
+    `primitive a ${DUMMY}`,
+    `primitive b ${DUMMY}`,
+    'group g a b',
+    `primitive c ${DUMMY}`,
+  ]);
+  for (const id of ['b', 'c']) {
+    cluster.failing.add(`start ${id}`);
+    await cluster.run(`crm -w configure set ${id}.params.fake 1`);
+  }
+  cluster.failing.delete('start b');
+  const { status, output } = await cluster.run('crm --follow configure set b.params.fake 2');
+  t.equal(status, 0);
+  t.match(output, /went as planned\.\n {2}cleared the failed start of b on n\d, n\d\n {2}running again: g\n/);
+  t.match(output, /\n {2}down now: c\n$/);
+});
+
+for (const [line, failing, helps] of [
+  ['configure set db.params.fake 1', 'start db', true],
+  ['configure location never db rule -inf: not_defined typo', '', true],
+  ['configure set db.params.fake 1', 'stop db', false],
+  [`configure primitive new ${DUMMY}`, 'start new', false],
+] as const)
+  t.test(`${line}, with a failed ${failing || 'nothing'}: an undo is ${helps ? '' : 'not '}advised`, async (t) => {
+    const cluster = shop(t);
+    cluster.failing.add(failing);
+    const { status, output } = await cluster.run(`crm --follow ${line}`);
+    t.equal(status, 3);
+    t.equal(output.includes('cib undo'), helps, output);
+  });
+
+t.test('findings and interruptions share one question, which follows the plan', async (t) => {
+  for (const answer of ['y', 'n']) {
+    const cluster = shop(t);
+    const before = cluster.configuration;
+    const questions: string[] = [];
+    const prompter = async (question: string) => {
+      questions.push(question);
+      return answer;
+    };
+    const { output } = await cluster.run(
+      'crm configure set db.meta.target-role Stopped db.meta.migration-threshold many',
+      { prompter, ...TERMINAL },
+    );
+    t.same(questions, ['This leaves web down, and interrupts db. Do you still want to commit (y/n)? ']);
+    t.match(output, /Stop +web.*migration-threshold/s);
+    t.equal(cluster.configuration !== before, answer === 'y');
+  }
+});
+
+t.test('a question says "also" beside what the verb requests', async (t) => {
+  let asked = '';
+  const prompter = async (question: string) => {
+    asked = question;
+    return 'n';
+  };
+  await shop(t).run('crm resource restart db', { prompter });
+  t.match(asked, 'This also interrupts web.');
+});
