@@ -2,12 +2,6 @@ import type { AnswerBuilder } from './answer/answer.js';
 import type { Message } from './level.js';
 import type { Session } from './session.js';
 
-/** The scheduler's own words can lack the object of a finding. A document has a field for it. */
-const namingObject = ({ text, code, object }: Message): string =>
-  code === undefined || !object || text.includes(object) || object === 'cib-bootstrap-options'
-    ? text
-    : `${object}: ${text}`;
-
 /** Prints the current line's messages, or collects them for JSON or XML. A fork that works for that line can share it. */
 export class MessageSink {
   /** Line of the script being run; 0 if there is none. */
@@ -38,11 +32,10 @@ export class MessageSink {
 
   /** A line gives each warning once. */
   add(message: Message): void {
-    const { level, code, object, only } = message;
-    const text = this.answer ? message.text : namingObject(message);
+    const { level, text, code, object, only } = message;
     if (only !== undefined && (only === 'terminal') !== this.session.audience.isOnTerminal) return;
-    if (level === 'warning' && this.said.has(namingObject(message))) return;
-    this.said.set(namingObject(message), message);
+    if (level === 'warning' && this.said.has(text)) return;
+    this.said.set(text, message);
     if (level === 'error') this.errors.push(text);
     // A command reports what it has done, but a dry run does nothing.
     if (level === 'info' && this.session.isPreviewing) return;

@@ -71,7 +71,7 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
     if (format === 'text') context.warn(`${line}\n`);
     else errors.push(line);
   };
-  const reported = new Set<string>();
+  const reported: string[] = [];
   let verdict = await verifyCib(root, context.now().getTime(), {
     async invalid(found) {
       findings.push(...found);
@@ -84,7 +84,7 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
       if (verbose && format === 'text') for (const each of found) report(located(each, file));
     },
     fault({ level, text }) {
-      reported.add(text);
+      reported.push(text);
       if (verbose) report(`${level}: ${text}`);
     },
     remark: report,
@@ -96,7 +96,9 @@ async function check(root: Element, file: string | undefined, args: Args<Name>, 
   if (args.has('full') && verdict !== 'no CIB' && findings.length === 0) {
     const full = await commitVerdict(root, file, args, context);
     const faults = [...full.violations.map(({ text }) => ({ level: 'error', text })), ...full.findings];
-    const lines = faults.filter(({ text }) => !reported.has(text)).map(({ level, text }) => `${level}: ${text}`);
+    const lines = faults
+      .filter(({ text }) => !reported.some((each) => text.endsWith(each)))
+      .map(({ level, text }) => `${level}: ${text}`);
     if (verbose) lines.forEach(report);
     if (!full.accepted) verdict = 'invalid';
   } else if (!args.has('quiet'))

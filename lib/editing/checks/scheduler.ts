@@ -93,10 +93,18 @@ function withCloneAdvice(found: CheckFinding, instances: readonly Resource[]): C
   return { ...found, text: `${object}: ${problem}; name ${outermost(instance).id} instead` };
 }
 
+/** The scheduler's words about a deprecated feature fit any of its uses. */
+const namingObject = ({ code, object, text }: CheckFinding): string =>
+  code === 'deprecated' && object !== undefined && !text.includes(object) ? `${object}: ${text}` : text;
+
 /** The scheduler's findings, as `crm_verify` reports them. Its errors always block a commit. */
 export async function schedulerFindings(cib: Element, now: number): Promise<CheckFinding[]> {
   const resources = cib.child('configuration')?.child('resources');
-  const found = (await clusterFindings(cib, now)).map((each) => ({ ...each, serious: each.level === 'error' }));
+  const found = (await clusterFindings(cib, now)).map((each) => ({
+    ...each,
+    text: namingObject(each),
+    serious: each.level === 'error',
+  }));
   // A cluster without resources needs no fencing yet, so its options may be set in any order.
   // Devices without a target have a check of their own.
   const needsFencing = () =>

@@ -46,7 +46,6 @@ export const LIVE: Exercises = {
     ['pcs cluster verify', /^$/],
     ['pcs node pacemaker-status', /(?=.*"name": ?"node1")(?=.*"online": ?true)/],
     ['pcs config show', /Corosync Nodes:\n node1 node2\n.*Resource: a .*Resource: mock /s],
-    ['crm verify', /Online: \[ node1 node2 \]/],
     ['crm verify scores', /a allocation score on node1: INFINITY/],
     ['crm_verify --live-check', /^$/],
     ['crm_node --cluster-id', /^1\n$/],

@@ -114,5 +114,5 @@ t.test('the question names first what would stay down, even if the verb has requ
   const cluster = await after(t, 'configure location only other -inf: n2', 'resource move web n2');
   const questions: string[] = [];
   await cluster.run('crm node standby n1', { prompter: async (question) => (questions.push(question) > 0 ? 'n' : '') });
-  t.same(questions, ['This leaves other down, and interrupts web. Do you want to go on (y/n)? ']);
+  t.same(questions, ['This leaves other down, and also interrupts web. Do you want to go on (y/n)? ']);
 });

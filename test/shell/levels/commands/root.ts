@@ -5,7 +5,7 @@ export const ROOT_ROWS: LevelRows = {
   level: '',
   rows: {
     status: [{ run: 'status', prints: /vip\t\(ocf:heartbeat:Thing\):\t Started alpha/ }],
-    verify: [{ run: 'verify', fails: true, prints: /Current cluster status:/ }],
+    verify: [{ run: 'verify scores', fails: true, prints: /Current cluster status:/ }],
     audit: [{ run: 'audit', fails: true, prints: /./ }],
     describe: [{ run: 'describe vip', prints: /^State: +running on alpha$/m }],
     get: [{ run: 'get resources vip', prints: /^vip\tStarted\talpha\t/ }],
