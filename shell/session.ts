@@ -101,6 +101,8 @@ export class Session implements SetupContext {
   prompter: ((question: string, isAnswer: (line: string) => boolean) => Promise<string>) | undefined;
   /** The line editor of an interactive shell. */
   editor: Editor | undefined;
+  /** For a line that is typed in `configure`, and runs at the top level. */
+  forkedFrom: Session | undefined;
   messages: MessageSink = new MessageSink(this);
   /** Why a `commit` has not written the staged edits. Then only another `commit` or the user's answer may. */
   commitWithheld: 'failed' | 'was a dry run' | 'did not follow `plan`' | undefined;
@@ -202,6 +204,11 @@ export class Session implements SetupContext {
     other.prompter = this.prompter;
     other.editor = this.editor;
     return other;
+  }
+
+  /** The session whose staged edits a question is about: this one, or the one whose prompt has forked it. */
+  get stagingSession(): Session | undefined {
+    return [this, this.forkedFrom].find((each) => each?.openWorkspace?.isChanged);
   }
 
   get line(): number {

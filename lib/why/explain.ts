@@ -11,8 +11,9 @@ import type { WaitOptions } from '../../cib/cluster/waits/waits.js';
 import { scoreText } from '../../cib/number/score.js';
 import { CibError } from '../../cib/result/error.js';
 import { accountOf } from '../services/account.js';
-import { causeLines } from '../services/cause.js';
+import { type Cause, causeLines } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
+import { missingIn } from '../services/down.js';
 import { chainOf } from '../services/explain/chain.js';
 import { type Correction, crmCommand } from '../services/explain/correction.js';
 import type { Explanation, NodeAccount, Obstacle } from '../services/explain/explanation.js';
@@ -21,6 +22,7 @@ import { scoresOf } from '../services/explain/scores.js';
 import { destinationOf, hostName, isUp, type Subject, standingOf, subjectNamed } from '../services/explain/subject.js';
 import { tieOf } from '../services/explain/tie.js';
 import { waitsFor } from '../services/explain/waits.js';
+import { failuresOf, withoutFailures } from './failures.js';
 import { findRemedy } from './remedy.js';
 
 export interface ExplainOptions extends WaitOptions {
@@ -61,7 +63,12 @@ export function explain(
     : undefined;
   const waits = waitsFor(subject, options);
   const tie = tieOf(subject, all);
-  const { state, unseen } = accountOf(subject.copies);
+  const account = accountOf(subject.copies);
+  const { state, unseen } = account;
+  const isUnpromoted = obstacles.some(({ kind }) => kind === 'unpromoted');
+  const causes = runs && !isUnpromoted ? [] : causesOf(cluster, resource, node);
+  const failures = failuresOf(subject, causes);
+  const noted = runs ? [...obstacles, ...stopOverridesOf(subject)] : obstacles;
   return {
     resource,
     kind: subject.resource.kind,
@@ -69,15 +76,29 @@ export function explain(
     runs,
     state,
     ...(state === 'unknown' && { unseen }),
-    causes: runs ? [] : causeLines(causesOf(cluster, resource, node)),
+    causes: runs ? [] : causeLines(causes),
+    reasons: reasonsOf(withoutFailures(causes, failures), runs ? noted : []),
+    failures,
+    missing: missingIn(account),
     standings: subject.primitives.map(standingOf),
     nodes: all,
     ...(tie !== undefined && { tie }),
-    obstacles: runs ? [...obstacles, ...stopOverridesOf(subject)] : obstacles,
+    obstacles: noted,
     ...(waits.length > 0 && { waits }),
     chain: chainOf(subject),
     ...(remedy && { remedy }),
   };
+}
+
+/** The causes and notes for a short answer, without those that only repeat another. */
+function reasonsOf(causes: readonly Cause[], notes: readonly Obstacle[]): string[] {
+  // The later members of a group wait for the first one that is blocked.
+  const blocked = causes.find(({ kind }) => kind === 'ordering')?.resource;
+  const hasPromotionBans = causes.some(({ isOfPromotion }) => isOfPromotion);
+  const isNews = ({ kind, resource }: Cause | Obstacle): boolean =>
+    kind === 'unpromoted' ? !hasPromotionBans : kind !== 'ordering' || resource === (blocked ?? resource);
+  const lines = [...causeLines(causes.filter(isNews)), ...notes.filter(isNews).map(({ text }) => text)];
+  return [...new Set(lines.map((line) => line.replace(/^(target-role of \S+):\d+(?= .*, as is that of)/, '$1')))];
 }
 
 /** Whether all obstacles end once a node has joined. */

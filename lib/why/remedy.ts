@@ -3,9 +3,11 @@ import { primitivesIn } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
+import type { Element } from '../../cib/xml/element.js';
 import { USUAL_AGENTS } from '../prediction/engine/agent-model.js';
 import { reactionTo } from '../prediction/engine/change.js';
 import { schedule } from '../scheduler/schedule.js';
+import { accountOf } from '../services/account.js';
 import { configurationEdits, type Findings, undoingEdits } from '../services/explain/candidates.js';
 import type { Correction } from '../services/explain/correction.js';
 import { costOf } from '../services/explain/cost.js';
@@ -43,8 +45,7 @@ export function findRemedy(
     const cib = cluster.cib.clone();
     if (!edit.apply(cib)) return undefined;
     const first = schedule(cib, { now: cluster.run.now });
-    const transitions = plays ? reactionTo(first, { agents: USUAL_AGENTS, origin: cluster }).transitions : [];
-    const runs = [first, ...transitions.slice(1).map((each) => each.cluster)];
+    const runs = plays ? runsFrom(first, cluster) : [first];
     const after = subjectNamed(runs.at(-1) ?? first, findings.subject.id);
     if (!after || !altersResult(findings, after)) return undefined;
     const isHarmful = edit.corrections.some(
@@ -56,10 +57,8 @@ export function findRemedy(
   const plays = attemptWith(NO_EDIT, true) === undefined;
   const attempt: Attempt = (edit) => attemptWith(edit, plays);
   const undoing = distinct(undoingEdits(cluster, findings));
-  const found =
-    firstOf(undoing, attempt) ??
-    fewestOf(undoing, attempt) ??
-    firstOf(distinct(configurationEdits(cluster, findings)), attempt);
+  const routine = firstOf(undoing, attempt) ?? fewestOf(undoing, attempt);
+  const found = routine ?? firstOf(distinct(configurationEdits(cluster, findings)), attempt);
   if (!found) return undefined;
   const { edit, after, runs } = found;
   const commands = edit.corrections.map(commandOf);
@@ -68,9 +67,37 @@ export function findRemedy(
     command: commands.join('; '),
     commands,
     ...(argumentsOf && commands.length > 0 && { arguments: edit.corrections.map(argumentsOf) }),
-    result: resultOf(after),
-    cost: [...new Set(runs.flatMap((each) => costOf(findings.subject, cluster, each)))],
+    ...effectOf(findings.subject, after, runs),
+    ...(routine && { isRoutine: true }),
   };
+}
+
+type Effect = Pick<Remedy, 'result' | 'cost'>;
+
+const effectOf = (subject: Subject, after: Subject, runs: readonly Cluster[]): Effect => ({
+  result: resultOf(after),
+  cost: [...new Set(runs.flatMap((each) => costOf(subject, subject.resource.cluster, each)))],
+});
+
+/** The scheduler's results from the first until the cluster is idle. */
+function runsFrom(first: Cluster, origin: Cluster): Cluster[] {
+  const { transitions } = reactionTo(first, { agents: USUAL_AGENTS, origin });
+  return [first, ...transitions.slice(1).map((each) => each.cluster)];
+}
+
+/** What another CIB would do, if it gives the resource what it lacks, and the pending actions alone do not. */
+export function effectOfRepair(cluster: Cluster, subject: Subject, cib: Element): Effect | undefined {
+  const role = accountOf(subject.copies).unpromoted.length > 0 ? Role.promoted : Role.started;
+  const effectIn = (each: Element): Effect | undefined => {
+    const runs = runsFrom(schedule(each, { now: cluster.run.now }), cluster);
+    const after = subjectNamed(runs.at(-1) as Cluster, subject.id);
+    if (!after || !isUp(after) || !reaches(after.resource, role)) return undefined;
+    const promoted = after.primitives.map(destinationOf).find((next) => next?.role === Role.promoted);
+    const result = promoted && { result: `${after.id} would be promoted on ${promoted.node.name}` };
+    return { ...effectOf(subject, after, runs), ...result };
+  };
+  const effect = effectIn(cib);
+  return effect && !effectIn(cluster.cib.clone()) ? effect : undefined;
 }
 
 const distinct = (edits: Iterable<Edit>): Edit[] => [...new Map([...edits].map((edit) => [edit.text, edit])).values()];

@@ -22,11 +22,6 @@ type TextOptions = Pick<ExplainOptions, 'remedy'>;
 
 /** An explanation as sentences: the verdict, its causes and the fix, then a paragraph for each kind of detail. */
 export function explanationText(explanation: Explanation, options: TextOptions = {}): string {
-  const { summary, details } = explanationParts(explanation, options);
-  return details === '' ? summary : `${summary}\n${details}`;
-}
-
-export function explanationParts(explanation: Explanation, options: TextOptions = {}) {
   const { standings, nodes, tie, obstacles, node, runs, remedy, chain, tolerance = [] } = explanation;
   const states = standings.map((each) => standingText(each, runningOf(each, explanation)));
   const noted = obstacles.filter(({ kind }) => kind !== 'no-node').map(({ text }) => text);
@@ -34,7 +29,7 @@ export function explanationParts(explanation: Explanation, options: TextOptions 
   const further = causes.slice(MAX_CAUSES);
   const isSettled = runs && !remedy;
   const summary = [
-    [activityText(explanation) ?? verdict(explanation), ...(isSettled ? states.map((line) => `  ${line}`) : [])],
+    [`${stagedPrefix(explanation)}${verdictOf(explanation)}`, ...(isSettled ? states.map((line) => `  ${line}`) : [])],
     section(runs ? 'Notes:' : 'Cause:', causes.slice(0, MAX_CAUSES)),
     waitLines(explanation.waits ?? []),
     outputLines(explanation.outputs),
@@ -52,8 +47,12 @@ export function explanationParts(explanation: Explanation, options: TextOptions 
     accounts.length > 0 ? ['Node scores:', ...accounts.flatMap(accountLines)] : [],
     tie === undefined ? [] : [`${tie}.`],
   ];
-  return { summary: textOf(summary), details: textOf(details) };
+  return textOf([...summary, ...details]);
 }
+
+export const stagedPrefix = ({ staged }: Explanation): string => (staged ? 'With the staged edits, ' : '');
+
+export const verdictOf = (explanation: Explanation): string => activityText(explanation) ?? verdict(explanation);
 
 function remedyLines({ remedy, runs, obstacles, waits }: Explanation, options: TextOptions): string[] {
   if (!remedy) {

@@ -23,6 +23,7 @@ import { replicasOf } from '../../lib/services/replicas.js';
 import type { ValueOf } from '../../lib/shape/shape.js';
 import { agentText } from '../../lib/status/primitive.js';
 import type { Row } from '../../lib/status/rows/columns.js';
+import { constraintRows } from '../../lib/status/rows/constraints.js';
 import { failureRows, INTERNAL_ATTRIBUTE, nodeState } from '../../lib/status/rows/rows.js';
 import { serviceRows } from '../../lib/status/rows/services.js';
 import { nodeSettings, resourceSettings, withOverrides } from './settings.js';
@@ -70,16 +71,19 @@ function partsOf(cluster: Cluster, view: ResourceView): Map<string | undefined, 
   return groupBy(top ? [...within(top)] : [], ({ xml }) => xml.id);
 }
 
-export const scoresOf = (locations: readonly Location[]): NodeScore[] =>
-  locations.flatMap(({ id, resource, nodes, role }) =>
+export function scoresOf(cluster: Cluster, locations: readonly Location[]): NodeScore[] {
+  const ends = new Map(constraintRows(cluster, {}).map(({ rule, expires }) => [rule, expires]));
+  return locations.flatMap(({ id, resource, nodes, role }) =>
     nodes.map(({ node, score }) => ({
       id,
       resource: printableId(resource),
       node: node.name,
       score,
       role: role === Role.unknown ? undefined : roleName(role),
+      expires: ends.get(id) ?? undefined,
     })),
   );
+}
 
 const tagsOf = ({ tags }: Cluster, ids: readonly (string | undefined)[]): string[] =>
   [...tags.values()].filter(({ members }) => members.some((id) => ids.includes(id))).map(({ id }) => id);
@@ -137,7 +141,7 @@ function describeResource(view: ResourceView, { present, ruled, secret, advice }
       present.cib,
       view.within().map((each) => each.id),
     ),
-    locations: scoresOf(locations),
+    locations: scoresOf(ruled, locations),
     unmatchedRules: [...new Set(locations.filter(({ nodes }) => nodes.length === 0).map((each) => each.id))],
     ...relationsOf(ruled, id),
     failures: newestFirst(failureRows(present, { resource: new Set(primitives) })),
@@ -207,7 +211,7 @@ function describeNode(node: Node, { present, ruled, secret }: Sources): Descript
     members: serviceRows(present, selection, []).map(({ id, state }) => ({ id, state })),
     tags: tagsOf(present, [node.id]),
     settings: settings.filter((each) => !INTERNAL_ATTRIBUTE.test(each.name)),
-    locations: scoresOf(ruled.locations).filter((each) => each.node === name),
+    locations: scoresOf(ruled, ruled.locations).filter((each) => each.node === name),
     fencingLevels: levelsOfNode(present.cib, name),
     needs: provider ? [{ dependent: name, needs: provider.id, kind: 'connection', mandatory: true }] : [],
     neededBy: [],

@@ -16,7 +16,6 @@ import { Configuration } from '../../lib/editing/workspace.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { dependencyGraph, unpackWithConstraints } from '../../lib/scheduler/dependencies/dependencies.js';
 import { isSelector, objectsOf, resourceIds } from '../levels/selector.js';
-import { PLAIN } from '../syntax/paint.js';
 import { ConfigurationPrinter } from '../syntax/printer.js';
 import { type Description, describe, describeMembers, type Sources, type Subject, scoresOf } from './description.js';
 
@@ -92,9 +91,9 @@ function describeObject(
   { present, ruled, secret }: Sources,
 ): Description {
   const { id, kind, element } = object;
-  const definition = new ConfigurationPrinter(configuration.cib, secret).text(object, PLAIN);
+  const definition = new ConfigurationPrinter(configuration.cib, secret).textOf(object);
   if (!isConstraint(element)) return { ...describeMembers(id, kind.name, [], present), definition };
-  const locations = scoresOf(locationsOf(ruled, object));
+  const locations = scoresOf(ruled, locationsOf(ruled, object));
   const named = resourceIds(configuration, resourcesOf(element));
   const members = element.has('rsc-pattern') ? locations.map(({ resource }) => resource) : named;
   return {

@@ -72,8 +72,14 @@ export function dependencyLines(
 }
 
 export function locationLines({ id, kind, locations }: Pick<Description, 'id' | 'kind' | 'locations'>): string[] {
-  const reasonOf = ({ id: source, resource, role }: NodeScore): string =>
-    joined(', ', source, role, kind !== 'node' && resource !== id && `for ${resource}`);
+  const reasonOf = ({ id: source, resource, role, expires }: NodeScore): string =>
+    joined(
+      ', ',
+      source,
+      role,
+      kind !== 'node' && resource !== id && `for ${resource}`,
+      expires && `until ${timeText(expires)}`,
+    );
   const scoreOf = ({ resource, node, score }: NodeScore): string =>
     `${kind === 'node' ? resource : node} ${scoreText(score)}`;
   return [...groupBy(locations, reasonOf)].map(([reason, same]) => `${same.map(scoreOf).join(', ')} (${reason})`);
@@ -110,11 +116,15 @@ const changeLines = ({ changes = [] }: Description): string[] =>
     shortened(`${timeText(each.time)} ${each.revision} ${each.user}: ${each.comment ?? each.command}`),
   );
 
+const stagedLines = ({ staged }: Description): string[] =>
+  field('Staged', staged && 'the settings include the staged edits; the state is the present one');
+
 /** A constraint or another object without a state. Its definition begins with its kind and id. */
 function objectText(description: Description): string {
   const { definition, members, needs, at } = description;
   const lines = [
     definition,
+    ...stagedLines(description),
     ...field('Resources', members.map(({ id, state }) => `${id} (${state})`).join(', ')),
     ...field('Tags', description.tags.join(', ')),
     ...field('Rules at', at && timeText(at)),
@@ -148,6 +158,7 @@ export function descriptionText(description: Description): string {
     );
   const lines = [
     joined(' ', kind, id, type && type !== 'cluster' && `(${type})`, parent && `in ${parent}`),
+    ...stagedLines(description),
     ...field('About', description.description),
     ...field('State', stateText(description)),
     ...field('Replicas', ...(description.replicas ?? []).map((each) => `${each.node} ${replicaText(each)}`)),

@@ -9,6 +9,7 @@ import { presentFailure } from '../../lib/scenarios/present.js';
 import type { StateExpectation } from '../../lib/scenarios/scenario.js';
 import type { StepFailure } from '../../lib/scenarios/step-failure.js';
 import { currentState, type Waiter, WaitTimeout, waitUntil } from '../../lib/waiting/waiting.js';
+import { secretNames } from '../levels/secrets.js';
 import { resourceIds } from '../levels/selector.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
@@ -81,7 +82,7 @@ async function whileConnected(
         if (!(error instanceof WaitTimeout)) throw error;
       },
     );
-  return failure && { problem: failure.message, why: cluster && (await whyOf(cluster, failure)) };
+  return failure && { problem: failure.message, why: cluster && (await whyOf(session, cluster, failure)) };
 }
 
 /** Every resource of a tag or pattern must comply. */
@@ -94,12 +95,17 @@ function perResource({ cib }: Cluster, expectation: StateExpectation): StateExpe
   }));
 }
 
-async function whyOf({ cib, run }: Cluster, { resource, node }: StepFailure): Promise<string | undefined> {
+async function whyOf(
+  session: Session,
+  { cib, run }: Cluster,
+  { resource, node }: StepFailure,
+): Promise<string | undefined> {
   if (resource === undefined) return undefined;
-  const [{ schedule }, { explain }, { explanationText }] = await Promise.all([
+  const [{ schedule }, { answerWhy }, { briefText }] = await Promise.all([
     import('../../lib/scheduler/schedule.js'),
-    import('../../lib/why/explain.js'),
-    import('../../lib/why/text.js'),
+    import('../../lib/why/answer.js'),
+    import('../../lib/why/brief.js'),
   ]);
-  return explanationText(explain(schedule(cib, { now: run.now, explain: true }), resource, node));
+  const cluster = schedule(cib, { now: run.now, explain: true });
+  return briefText(await answerWhy(session, cluster, { resource, node, secret: await secretNames(session) }), run.now);
 }

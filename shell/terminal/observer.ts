@@ -73,6 +73,7 @@ export class Observer {
     });
     await Promise.race([this.update(), timeout]);
     clearTimeout(timer);
+    this.counter.hurry();
     if (this.client && !this.isSubscribed) this.counter.expire();
     this.isAtPrompt = true;
     this.announceForeign();

@@ -3,11 +3,28 @@
 import type { Environment } from '../../lib/os/environment.js';
 import { startProgram } from '../../lib/os/processes/program.js';
 import { commandFor } from '../../lib/os/processes/subdaemon.js';
-import type { ServiceState } from '../../lib/services/states.js';
+import { COLUMNS } from '../../lib/status/rows/columns.js';
 
 export interface Outages {
-  readonly down: number;
-  readonly failed: number;
+  readonly down: readonly string[];
+  /** Those that still serve, although an instance has failed, is out of reach or is one too many. */
+  readonly failed: readonly string[];
+}
+
+const FIELDS = Object.keys(COLUMNS.services);
+const FAULTS = ['multi-active', 'failed', 'unreachable'];
+
+/** @param output of `crm get services` in a pipe */
+export function outagesInRows(output: string): Outages {
+  const rows = output.split('\n').map((line) => {
+    const cells = line.split('\t');
+    const cell = (name: keyof typeof COLUMNS.services): string => cells[FIELDS.indexOf(name)] ?? '-';
+    return { id: cell('id'), state: cell('state'), isDown: cell('missing') !== '-' };
+  });
+  return {
+    down: rows.filter(({ isDown }) => isDown).map(({ id }) => id),
+    failed: rows.filter(({ state, isDown }) => !isDown && FAULTS.includes(state)).map(({ id }) => id),
+  };
 }
 
 /** A move passes through "down" for a moment, and a transition changes the status many times. */
@@ -20,6 +37,8 @@ export class OutageCounter {
   outages: Outages | undefined;
   private isDue = false;
   private isBusy = false;
+  private isCounting = false;
+  private isUrgent = false;
   private stop: (() => void) | undefined;
   private isClosed = false;
 
@@ -32,6 +51,15 @@ export class OutageCounter {
   expire(): void {
     this.isDue = true;
     if (!this.isBusy) this.countAfter(SETTLE_MS);
+  }
+
+  /** A command has ended. A count from the middle of its transition must not outlast its verdict by a pause. */
+  hurry(): void {
+    if (!this.isDue) return;
+    this.isUrgent = true;
+    if (this.isCounting) return;
+    this.stop?.();
+    this.countAfter(0);
   }
 
   close(): void {
@@ -47,17 +75,16 @@ export class OutageCounter {
   }
 
   private async count(): Promise<void> {
-    this.isDue = false;
+    this.isDue = this.isUrgent = false;
+    this.isCounting = true;
     const begin = performance.now();
     const [file, ...args] = commandFor('crm');
     const env = { ...this.env, CIB_shadow: undefined };
     const program = startProgram(file, [...args, 'get', 'services'], { env, timeout: TIMEOUT_MS, stdout: 'data' });
     this.stop = () => program.kill();
-    const states = (await program.ended).stdout.split('\n').map((row) => row.split('\t')[1] ?? '');
-    const count = (...wanted: ServiceState[]): number =>
-      states.filter((each) => wanted.some((one) => one === each)).length;
-    this.outages = { down: count('down', 'unreachable'), failed: count('failed', 'multi-active') };
+    this.outages = outagesInRows((await program.ended).stdout);
+    this.isCounting = false;
     if (!this.isClosed) this.changed();
-    this.countAfter(Math.max(SETTLE_MS, PAUSE_FACTOR * (performance.now() - begin)));
+    this.countAfter(this.isUrgent ? 0 : Math.max(SETTLE_MS, PAUSE_FACTOR * (performance.now() - begin)));
   }
 }

@@ -43,8 +43,8 @@ export function promptText(state: PromptState, columns: number, { state: { info,
     state.failedRollbacks?.length && error('rollback failed'),
     state.isLost && error('disconnected'),
     state.lacksQuorum && error('no quorum'),
-    outages?.down && error(`${outages.down} down`),
-    outages?.failed && error(`${outages.failed} failed`),
+    outages?.down.length && error(`${outages.down.length} down`),
+    outages?.failed.length && error(`${outages.failed.length} failed`),
     state.isInMaintenance && warn('maintenance mode'),
   ].filter(Boolean);
   if (indicators.length === 0) return place;

@@ -150,6 +150,7 @@ async function isHarmless(session: Session, { level, line }: Route): Promise<boo
 /** Runs in a separate session, so that a command such as `resource stop` applies immediately and is not staged. */
 async function runInFork(session: Session, line: string): Promise<LineResult> {
   const other = session.fork();
+  other.forkedFrom = session;
   try {
     return await runLine(other, line);
   } finally {

@@ -1,25 +1,32 @@
 /** The table of an incident, and how the list is loaded. */
 import t from 'tap';
-import { indexByMember } from '../../cib/view/view.js';
 import type { Interruption } from '../../lib/history/incidents/incident.js';
+import { outagesSummary, outageText, serviceOutages } from '../../lib/history/incidents/services.js';
 import type { PcsdHost } from '../../lib/pcsd/host.js';
 import { incidentsOf } from '../../web/queries/incidents.js';
-import { outagesSummary, outageText, serviceOutages } from '../../web/view/outages.js';
 
-const SERVICES = indexByMember([
-  { id: 'shop', members: ['a', 'b'] },
-  { id: 'dbs', members: ['db'] },
+const SERVICES = new Map([
+  ['a', 'shop'],
+  ['b', 'shop'],
+  ['db:1', 'dbs'],
 ]);
 
 /** @param bounds of the downtime; none if it has not ended */
 function interruption(line: string, ...bounds: number[]): Interruption {
-  const [resource, from, to, start = '0'] = line.split(' ');
+  const [resource = '', from, to, start = '0'] = line.split(' ');
   const [atLeast, atMost] = bounds;
-  return { resource, from, to, start, downtime: atLeast && { seconds: atLeast, atLeast, atMost } } as Interruption;
+  return {
+    resource,
+    service: SERVICES.get(resource),
+    from,
+    to,
+    start,
+    downtime: atLeast && { seconds: atLeast, atLeast, atMost },
+  } as Interruption;
 }
 
 function tableOf(...interruptions: Interruption[]): string[] {
-  const outages = serviceOutages(interruptions, SERVICES);
+  const outages = serviceOutages(interruptions);
   const rows = outages.map((each) => `${each.service} ${each.from} ${each.to} ${outageText(each)}`);
   return [outagesSummary(outages), ...rows];
 }

@@ -1,11 +1,14 @@
 import { CircleCheck, RefreshCw } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { GroupIndex } from '../../cib/view/view.js';
 import { changeText, incidentTitle, sectionsOf } from '../../lib/history/incidents/format.js';
 import type { Incident, Interruption } from '../../lib/history/incidents/incident.js';
+import {
+  outagesSummary,
+  outageText,
+  type ServiceOutage,
+  serviceOutages,
+} from '../../lib/history/incidents/services.js';
 import type { IncidentList } from '../queries/incidents.js';
-import { outagesSummary, outageText, type ServiceOutage, serviceOutages } from '../view/outages.js';
-import { serviceIndexOf } from '../view/service-index.js';
 import type { ClusterView } from '../view/view.js';
 import { Empty } from './card.js';
 import { get } from './request.js';
@@ -35,7 +38,6 @@ export function Incidents({ view }: { readonly view: ClusterView }) {
     if (requested.current === '' || (!isBusy && requested.current !== wanted)) load();
   }, [wanted, isBusy]);
   const nodes = view.nodes.filter(({ kind }) => kind === 'cluster').map(({ id }) => id);
-  const services = serviceIndexOf(view);
   return (
     <>
       <header class="heading">
@@ -65,7 +67,6 @@ export function Incidents({ view }: { readonly view: ClusterView }) {
           key={incident.start + incident.cause.text}
           incident={incident}
           nodes={nodes}
-          services={services}
           isFirst={index === 0}
         />
       ))}
@@ -81,15 +82,14 @@ export function Incidents({ view }: { readonly view: ClusterView }) {
 interface CardProps {
   readonly incident: Incident;
   readonly nodes: readonly string[];
-  readonly services: GroupIndex;
   readonly isFirst: boolean;
 }
 
-function IncidentCard({ incident, nodes, services, isFirst }: CardProps) {
+function IncidentCard({ incident, nodes, isFirst }: CardProps) {
   const { start, planned, interruptions } = incident;
   const [isOpen, setOpen] = useState(isFirst);
   const [chosen, choose] = useState<string>();
-  const outages = serviceOutages(interruptions, services);
+  const outages = serviceOutages(interruptions);
   const selected = outages.find(({ service }) => service === chosen) ?? outages[0];
   return (
     <details class="incident" open={isOpen} onToggle={(event) => setOpen(event.currentTarget.open)}>

@@ -1,6 +1,6 @@
 import { downText, secondsText } from '../../lib/history/incidents/format.js';
 import type { Incident, Interruption, Step } from '../../lib/history/incidents/incident.js';
-import type { ServiceOutage } from '../view/outages.js';
+import type { ServiceOutage } from '../../lib/history/incidents/services.js';
 import { type Axis, axisOf, laneOf } from '../view/timeline.js';
 
 const MAX_LABELS = 6;

@@ -101,6 +101,10 @@ const lostText = (nodes: readonly string[]): string => `${nodes.join(', ')} ${no
 
 const OUTAGES = ['multi-active', 'down', 'failed', 'unreachable', 'degraded', 'unknown'];
 
+/** On an unreachable node it may still serve, and a second copy is worse than none. */
+const outageWord = ({ state, isDown }: ServiceView): string =>
+  isDown && state !== 'unreachable' && state !== 'multi-active' ? 'down' : state;
+
 const fenceDevicesOf = ({ resources }: ClusterView): Set<string> =>
   new Set(resources.filter(({ agent }) => isFenceAgent(agent)).map(({ id }) => id));
 
@@ -108,7 +112,7 @@ const fenceDevicesOf = ({ resources }: ClusterView): Set<string> =>
 function outageText(services: readonly ServiceView[], devices: ReadonlySet<string>): string {
   const rankOf = ({ id, holds }: ServiceView): number => (devices.has(id) ? 2 : Number(hasSubject(holds, 'needs')));
   const bestRank = (all: readonly ServiceView[]): number => Math.min(...all.map(rankOf));
-  return OUTAGES.map((word) => ({ word, all: services.filter(({ state }) => state === word) }))
+  return OUTAGES.map((word) => ({ word, all: services.filter((each) => outageWord(each) === word) }))
     .filter(({ all }) => all.length > 0)
     .sort((a, b) => bestRank(a.all) - bestRank(b.all))
     .map(({ word, all }) => {

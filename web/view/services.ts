@@ -44,6 +44,7 @@ export function serviceViews({ cluster, scheduled, failures, hide }: Sources): S
       state: state as ServiceState,
       ...(activity !== null && { activity }),
       holds: summarisedHolds(holdsInColumn(holds)),
+      ...(row.missing !== null && { isDown: true }),
       ...(cause !== '' && { cause: hide(cause) }),
       ...(priority !== 0 && { priority }),
       ...(journey && { journey }),

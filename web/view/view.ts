@@ -110,6 +110,8 @@ export interface ServiceView extends Entry {
   readonly state: ServiceState;
   readonly activity?: string;
   readonly holds: readonly string[];
+  /** It lacks a member or its promoted instance. */
+  readonly isDown?: true;
   /** Why it is in trouble, or its last failure. */
   readonly cause?: string;
   /** The highest `priority` of its parts, unless that is 0. */

@@ -31,6 +31,7 @@ import {
   operationStart,
   type Transition,
 } from './evidence.js';
+import { isStillDown } from './format.js';
 import { type Cause, type FailureOutput, type Incident, type Interruption, timeText } from './incident.js';
 import { isScheduledStop, latestIdOf, type Outage, outagesIn } from './outages.js';
 import { Replays } from './replay/replays.js';
@@ -60,6 +61,14 @@ interface ClassifiedOutage {
   readonly isPartial: boolean;
   readonly isDeleted: boolean;
   readonly isFenceDevice: boolean;
+  readonly service: string | undefined;
+}
+
+/** An incident while it is collected. */
+interface Group {
+  readonly interruptions: Interruption[];
+  readonly spans: Set<Span>;
+  hasFault: boolean;
 }
 
 const isServiceOutage = (found: ClassifiedOutage | undefined): found is ClassifiedOutage =>
@@ -103,17 +112,31 @@ export class Analysis {
 
   /** The incidents that overlap a period, oldest first. */
   async incidents(range: TimeRange = {}): Promise<Incident[]> {
-    const byCause = new Map<string, { interruptions: Interruption[]; spans: Set<Span>; hasFault: boolean }>();
+    const byCause = new Map<string, Group>();
+    /** For each service, the incident of its latest fault, and when the service recovered from that. */
+    const faults = new Map<string | undefined, { group: Group; until: number }>();
     for (const outage of await this.outagesAround(range)) {
       const finding = await this.classify(outage);
       if (!isServiceOutage(finding)) continue;
       const { cause, hasFault = false } = await this.causes.of(outage);
-      const group = byCause.get(causeKey(cause)) ?? { interruptions: [], spans: new Set(), hasFault };
-      byCause.set(causeKey(cause), group);
-      group.interruptions.push(await this.interruption(finding));
+      const fault = faults.get(finding.service);
+      const isRepair = fault && outage.start < fault.until && (PLANNED.has(cause.kind) || cause.kind === 'failure');
+      const group = (isRepair ? fault.group : byCause.get(causeKey(cause))) ?? {
+        interruptions: [],
+        spans: new Set(),
+        hasFault,
+      };
+      if (!isRepair) byCause.set(causeKey(cause), group);
+      const interruption = await this.interruption(finding);
+      group.interruptions.push(interruption);
       group.hasFault ||= hasFault;
       const onset = outage.onset.kind === 'action' && this.operations.get(outage.onset);
-      for (const span of [...(onset ? [onset] : []), ...(await this.spansOf(outage))]) group.spans.add(span);
+      const spans = [...(onset ? [onset] : []), ...(await this.spansOf(outage))];
+      for (const span of spans) group.spans.add(span);
+      const until = outage.end?.at ?? (isStillDown(interruption) ? NEVER : outage.start);
+      const hasFailed = spans.some(({ failed, resource }) => failed && resource === outage.resource);
+      if (finding.service !== undefined && hasFailed && until > (fault?.until ?? 0))
+        faults.set(finding.service, { group, until });
     }
     const incidents = [...byCause.values()].map(({ interruptions, spans, hasFault }): Incident => {
       const [{ start, cause }] = interruptions as [Interruption];
@@ -232,10 +255,16 @@ export class Analysis {
       isPartial: outage.isPartial || (role === 'Started' && (then ?? now)?.isPromotable !== false && isDemoted()),
       isDeleted: (inventory !== undefined && !exists(then)) || (!end && present !== undefined && !exists(now)),
       isFenceDevice: (then ?? now)?.isFenceDevice === true,
+      service: (then?.isConfigured ? then : (now ?? then))?.service,
     };
   }
 
-  private async interruption({ outage: found, isPartial, isDeleted }: ClassifiedOutage): Promise<Interruption> {
+  private async interruption({
+    outage: found,
+    isPartial,
+    isDeleted,
+    service,
+  }: ClassifiedOutage): Promise<Interruption> {
     const { cause, otherCauses, chain, gaps } = await this.causes.of(found);
     // A later resource with the same id does not end a deleted resource's outage.
     const { end: _, ...unended } = found;
@@ -243,8 +272,11 @@ export class Analysis {
     const { resource, node, start, end } = outage;
     const links = [...new Set([...chain, ...(await this.recoveryFailures(outage))])];
     const placement = await this.placement(outage);
+    const now = this.evidence.present?.get(latestIdOf(outage));
+    const isDisabled = now?.isMissing === false && ![...now.roles.values()].includes(outage.role);
     return {
       resource,
+      service,
       change: changeOf(outage, this.outages),
       from: node,
       to: end?.target,
@@ -252,6 +284,7 @@ export class Analysis {
       end: end && timeText(Math.max(start, end.at)),
       partial: isPartial,
       deleted: isDeleted,
+      ...(!end && !isDeleted && !isPartial && isDisabled && { disabled: true }),
       renamedTo: await this.renamedTo(outage, isDeleted),
       cause,
       otherCauses,
@@ -383,7 +416,8 @@ export class Analysis {
 }
 
 function changeOf(outage: Outage, all: readonly Outage[]): Interruption['change'] {
-  const { resource, role, node, start, end } = outage;
+  const { resource, role, node, start, end, onset } = outage;
+  if (onset.kind === 'action' && onset.action === 'start') return 'start';
   if (end?.action === 'monitor' && end.target === node) return 'recovery';
   if (role === 'Promoted') return 'demotion';
   if (!end) return 'stop';

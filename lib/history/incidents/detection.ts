@@ -34,7 +34,7 @@ export async function detectionMs(
     if (request) return start - request.at;
     return onset.kind === 'lost' ? evidence.detectionMs : undefined;
   }
-  if (isScheduledStop(onset)) return 0;
+  if (isScheduledStop(onset) || onset.action === 'start') return 0;
   const ignored = firstIgnoredBefore(evidence, onset);
   if (ignored) return onset.at - ignored.at + sincePreviousMonitor(ignored.interval, ignored.took);
   const transition = transitions.of(onset);

@@ -58,6 +58,10 @@ export interface NodeHost {
 export type Inventory = ReadonlyMap<string, ResourceState>;
 
 export interface ResourceState {
+  /** Its top-level resource. */
+  readonly service?: string;
+  /** It should run, or have a promoted instance, and does not. Only known for the present. */
+  readonly isMissing?: boolean;
   readonly isConfigured: boolean;
   readonly isFenceDevice: boolean;
   readonly isPromotable: boolean;

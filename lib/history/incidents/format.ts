@@ -26,6 +26,8 @@ function placeText({ change, from, to }: Interruption): string {
       return `migrated from ${from} to ${to}`;
     case 'recovery':
       return `found running again on ${from}, without a start`;
+    case 'start':
+      return `failed to start on ${from}${to === undefined ? '' : `, and started on ${to}`}`;
     case 'fencing':
       return 'was fenced';
     case 'demotion':
@@ -42,7 +44,7 @@ function failureBeforeFencing(node: string, chain: readonly string[]): string[] 
   return earlier.filter((link) => link.includes(` on ${node} failed: `)).slice(-1);
 }
 
-/** The title gives the cause, a commit's first change, and any fencing that the cause does not imply, with its reason. */
+/** The title gives the cause, a commit's first change, the first failure that followed, and any fencing that the cause does not imply. */
 export function incidentTitle({ cause, interruptions, steps }: Incident): string {
   const change = cause.kind === 'commit' ? (interruptions[0]?.chain.slice(0, 1) ?? []) : [];
   const implied = cause.kind === 'node-lost' || cause.kind === 'fencing' ? cause.node : undefined;
@@ -52,7 +54,9 @@ export function incidentTitle({ cause, interruptions, steps }: Incident): string
       ...interruptions.flatMap(({ chain }) => failureBeforeFencing(node, chain)),
       `${node} was fenced`,
     ]);
-  return [...new Set([causeText(cause), ...change, ...fencing])].join('; ');
+  const failures = interruptions.flatMap(({ chain }) => chain.filter((link) => / on \S+ failed: /.test(link)));
+  const failure = cause.kind === 'failure' || fencing.length > 0 ? [] : failures.slice(0, 1);
+  return [...new Set([causeText(cause), ...change, ...failure, ...fencing])].join('; ');
 }
 
 /** `1.5s`, `1.5s to 4.0s`, `at least 1.5s` or `up to 4.0s`. */
@@ -62,14 +66,16 @@ export function boundsText({ atLeast, atMost }: Pick<Downtime, 'atLeast' | 'atMo
   return `${atLeast === 0 ? 'up' : secondsText(atLeast)} to ${secondsText(atMost)}`;
 }
 
-export function downText({ downtime, deleted, renamedTo }: Interruption): string {
+export const isStillDown = ({ downtime, deleted, disabled }: Interruption): boolean =>
+  !downtime && !deleted && !disabled;
+
+export function downText({ downtime, deleted, disabled, renamedTo }: Interruption): string {
   if (downtime) return `down ${boundsText(downtime)}`;
-  if (!deleted) return 'still down';
+  if (!deleted) return disabled ? 'disabled' : 'still down';
   return renamedTo ? `renamed to ${renamedTo}` : 'deleted';
 }
 
-const lengthOf = ({ downtime, deleted }: Interruption): number =>
-  downtime?.seconds ?? (deleted ? -1 : Number.MAX_VALUE);
+const lengthOf = (each: Interruption): number => each.downtime?.seconds ?? (isStillDown(each) ? Number.MAX_VALUE : -1);
 
 /** The sort is stable. */
 export const unplannedFirst = (incidents: readonly Incident[]): Incident[] =>

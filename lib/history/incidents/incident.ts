@@ -21,9 +21,9 @@ const CAUSE_KINDS = [
 
 /**
  * `recovery`: a monitor found the resource running again, although the cluster had not started it. `fencing`: the
- * subject is a node.
+ * subject is a node. `start`: its first start failed.
  */
-const CHANGES = ['stop', 'move', 'restart', 'demotion', 'migration', 'recovery', 'fencing'] as const;
+const CHANGES = ['stop', 'move', 'restart', 'demotion', 'migration', 'recovery', 'fencing', 'start'] as const;
 
 const CAUSE_FIELDS = {
   kind: oneOf(CAUSE_KINDS),
@@ -68,6 +68,7 @@ const OUTPUT = object({ resource: text(), operation: text(), node: text(), lines
 export type Interruption = ValueOf<typeof INTERRUPTION>;
 export const INTERRUPTION = object({
   resource: text('For a fencing, the node'),
+  service: maybe(text('The top-level resource that it belonged to')),
   change: oneOf(CHANGES),
   from: text('Node'),
   to: maybe(text('Node on which it was started or promoted next')),
@@ -75,6 +76,7 @@ export const INTERRUPTION = object({
   end: maybe(text('ISO 8601')),
   partial: flag('It concerns a single instance of a clone, not the service'),
   deleted: flag('The resource, or its promoted role, was removed from the configuration'),
+  disabled: maybe(flag('It has not come back, and is now stopped on purpose')),
   renamedTo: maybe(text('Its new id, if it was renamed while it was down, or deleted by a rename')),
   cause: CAUSE,
   otherCauses: list('cause', OTHER_CAUSE),
@@ -99,7 +101,7 @@ const STEP = object({
   failed: flag(),
 });
 
-/** The interruptions of service that have one first cause. */
+/** The interruptions of service that have one first cause, and those of the attempts to repair such a service. */
 export type Incident = ValueOf<typeof INCIDENT>;
 export const INCIDENT = object({
   start: text('ISO 8601'),

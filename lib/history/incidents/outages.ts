@@ -130,6 +130,14 @@ class Tracker {
       if (outage && !foundStopped(operation)) this.tentativesOn(target).set(resource, { outage, state: 'error' });
     } else if (action === 'monitor') this.applyMonitor(operation);
     else if (!failed && ROLE_AFTER[action]) this.markUp(operation, ROLE_AFTER[action]);
+    else if (action === 'start' && instances.size === 0 && !this.open.get(resource)?.length)
+      this.beginOutage(
+        resource,
+        target,
+        { role: 'Started', lastSeen: undefined },
+        operation,
+        operationStart(operation),
+      );
   }
 
   /** No agent has found the instance down, so no outage begins. */

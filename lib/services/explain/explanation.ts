@@ -119,6 +119,30 @@ const REMEDY = object({
   commands: list('command', text(), 'The same, one command each'),
   result: text('The expected result'),
   cost: list('effect', text(), 'What the change would do to other resources'),
+  isRoutine: maybe(flag('It only ends a temporary state, such as a stop, a move, a standby or failures')),
+});
+
+/** One error of an operation, with all the nodes that have it. */
+export type Failure = ValueOf<typeof FAILURE>;
+const FAILURE = object({
+  resource: text(),
+  operation: text(),
+  nodes: list('node', text()),
+  error: text("The agent's own message, or else the result"),
+  time: maybe(text('Of the latest; ISO 8601')),
+  failCount: number('The sum for these nodes; INFINITY is 1000000'),
+  isCause: flag('It keeps the resource from running'),
+});
+
+export type LastChange = ValueOf<typeof LAST_CHANGE>;
+const LAST_CHANGE = object({
+  revision: text(),
+  time: text('ISO 8601'),
+  user: text(),
+  command: text(),
+  comment: maybe(text()),
+  edits: list('edit', text()),
+  isCause: flag('Its undo would let the resource run. Otherwise it is only the last change of the resource'),
 });
 
 /** The reasons for a resource's placement, as data for text or JSON output. */
@@ -131,6 +155,14 @@ export const EXPLANATION = object({
   unseen: maybe(list('node', text(), 'If the state is unknown: where it may be running')),
   runs: flag('Whether it will run on the requested node, or on any node if none was given'),
   causes: list('cause', text(), 'Why it will not run, the root cause first'),
+  reasons: list('reason', text(), 'The causes and obstacles, without those that `failures` has'),
+  failures: list('failure', FAILURE, 'Its own, and those that keep its dependencies from running'),
+  missing: list('resource', text(), 'Its primitives that should run, or have a promoted instance, and do not'),
+  since: maybe(
+    object({ time: text('ISO 8601'), isExact: flag('Otherwise it was down by then') }, 'When it went down or stopped'),
+  ),
+  change: maybe(LAST_CHANGE),
+  staged: maybe(flag('The answer is for the staged edits')),
   standings: list('standing', PRIMITIVE_STATE, 'State of each primitive'),
   nodes: list('node', NODE_SCORE, 'Allocation score of each node'),
   tie: maybe(text('How a tie between equal scores was broken')),

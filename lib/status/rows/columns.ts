@@ -117,6 +117,11 @@ export const COLUMNS = {
       ),
     ),
     unmonitored: orNull(text('Its primitives without a monitor, whose crash goes unnoticed, separated by commas')),
+    missing: orNull(
+      text(
+        'Its primitives that should run, or have a promoted instance, and do not, separated by commas. With any, the service counts as down',
+      ),
+    ),
   },
   operations: {
     resource: text('The primitive'),

@@ -7,6 +7,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { promotedOf } from '../../../cib/cluster/placement/services.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { accountOf, nodeNames } from '../../services/account.js';
+import { missingIn } from '../../services/down.js';
 import { holdsInColumn } from '../../services/hold.js';
 import { awaitsRelease, holdsOn } from '../../services/holds.js';
 import { isSettled, SERVICE_STATES, type ServiceState } from '../../services/states.js';
@@ -36,7 +37,8 @@ export function serviceRows(
   const changes = scheduled && changesByService(scheduled);
   const ranked = cluster.resources.flatMap((top) => {
     const primitives = primitivesIn([top]);
-    const { state, instances, needs } = accountOf([top]);
+    const account = accountOf([top]);
+    const { state, instances, needs } = account;
     const places = instances.flatMap(({ place, node }) => [place, cluster.nodesByName.get(node.toLowerCase())]);
     if (!selects(selection.resource, ...primitives) || !selects(selection.node, ...places)) return [];
     if (top.removed && instances.length === 0) return [];
@@ -51,6 +53,7 @@ export function serviceRows(
       holds: holdsOn([top], needs).join(',') || null,
       activity: changes && !isSettled(state) ? activityOf(primitives, changes.get(top.id) ?? [], ownFailures) : null,
       unmonitored: unmonitoredAmong(primitives).join(',') || null,
+      missing: missingIn(account).join(',') || null,
     };
     return { row, rank: rankOf(top, row) };
   });

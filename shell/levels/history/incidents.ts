@@ -54,7 +54,7 @@ export const INCIDENTS = command({
   name: 'incidents',
   later: true,
   summary: 'List the interruptions of service, with their causes',
-  help: 'Groups the resources that were down by their first cause. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. Resources, tags and patterns select the interruptions of those resources. The text shows eight resources for each incident, or with --all every one.',
+  help: 'Groups the services that were down by their first cause. The attempts to repair a service belong to its outage. The text lists unplanned outages before planned changes, each oldest first; JSON and XML are in order of time. A downtime whose beginning the cluster did not see is given by its bounds. Resources, tags and patterns select the interruptions of those resources. The text shows eight services for each incident, or with --all every resource.',
   examples: ['incidents --since friday', 'incidents website', 'incidents -n 5'],
   effect: 'inspects',
   grammar: withRange(wordsBeforeRange(orAnyName(RESOURCE)), OPTIONS),
@@ -71,7 +71,7 @@ export const INCIDENTS = command({
     const value = count ? selected.slice(-count) : selected;
     if (value.length === 0) messages.push({ level: 'info', text: 'no incidents found' });
     if (session.options.format !== 'text') return { value, messages };
-    const full = incidentsText(value, Number.POSITIVE_INFINITY);
+    const full = incidentsText(value, true);
     const shown = options.all ? full : incidentsText(value);
     const hint = shown !== full ? 'Add --all to list every resource.\n' : '';
     return { value: shown, onTerminal: () => shown + hint, messages };

@@ -1,77 +1,66 @@
 import { CibError } from '../../../cib/result/error.js';
 import { EXPLANATION, type Explanation } from '../../../lib/services/explain/explanation.js';
-import { hasFullerText } from '../../../lib/services/explain/scores.js';
-import { explanationParts, explanationText } from '../../../lib/why/text.js';
 import { oneOrList, oneOrListOf } from '../../answer/several.js';
-import { command } from '../../level.js';
-import type { Session } from '../../session.js';
-import { placeAfter } from '../../terminal/editor/width.js';
+import { optionsAnd } from '../../grammar/options.js';
+import { type CommandResult, command } from '../../level.js';
 import { selectedOn, selectionAndNode } from '../resource-selection.js';
-import { currentCib } from '../schedule.js';
+import { currentCib, stagedCib } from '../schedule.js';
 import { secretNames } from '../secrets.js';
 
-/** The next prompt, and the note on the omitted lines. */
-const RESERVED_ROWS = 3;
-const COLUMNS = 80;
+const OPTIONS = {
+  full: { flags: ['--full'], summary: 'also show every cause, the dependencies and the score on each node' },
+} as const;
 
-function withoutRepeatedCauses(explanation: Explanation): Explanation {
-  const { causes } = explanation;
-  return { ...explanation, causes: causes.filter((cause) => !hasFullerText(cause, causes)) };
-}
-
-/** A single command has no pager, so details that would scroll the cause and the fix off its terminal are omitted. */
-function whyText(found: Explanation, { prompter, line, console }: Session): string {
-  const explanation = withoutRepeatedCauses(found);
-  const isProblem = !explanation.runs || explanation.remedy || explanation.waits || explanation.outputs;
-  if (!isProblem || prompter || line > 0 || !console.rows) return explanationText(explanation);
-  const { summary, details } = explanationParts(explanation);
-  const paragraphs = [summary, ...details.split(/(?<=\n)\n/)];
-  const room = console.rows - RESERVED_ROWS;
-  const cut = paragraphs.findIndex(
-    (_, at) => at > 0 && placeAfter(paragraphs.slice(0, at + 1).join('\n'), COLUMNS).row > room,
-  );
-  if (cut < 0) return explanationText(explanation);
-  return [...paragraphs.slice(0, cut), 'Add `| less` for the details that do not fit the screen.\n'].join('\n');
-}
+/** No command repairs an outage that only the staged edits cause. */
+const withoutCommands = ({ remedy, ...rest }: Explanation): Explanation =>
+  remedy ? { ...rest, remedy: { ...remedy, command: '', commands: [] } } : rest;
 
 export const WHY = command({
   name: 'why',
   later: true,
   readsStatus: true,
   summary: 'Explain why a resource runs where it does, or does not run',
-  help: 'If the resource does not run, shows the cause, and the smallest change that would start it, found by simulation. Undoing a stop, a move, standby or failures is preferred to changing the configuration. For root and hacluster, it quotes the last lines of failed and slow operations. The details follow: the current and planned location, dependencies, and the score on each node. With a node, explains that node, and looks for the smallest change that would move the resource there or away.',
-  examples: ['why web', 'why web beta'],
+  help: 'Says in at most ten lines what is down and since when, the cause, the change that led to it, and the command that would repair it, found by simulation. That command may be the undo of the change. For root and hacluster, it quotes the output of the failed or slow operation. --full and JSON also have the planned actions, the dependencies, and the score on each node. With a node, explains that node, and looks for the smallest change that would move the resource there or away. With staged edits, it answers for the configuration that they would give. For an outage that has ended, see `history why`.',
+  examples: ['why web', 'why web beta', 'why web --full'],
   effect: 'inspects',
-  grammar: selectionAndNode(),
-  async run(words, session) {
-    const { ids, node } = await selectedOn(session, words, 'outermost');
-    const { explain } = await import('../../../lib/why/explain.js');
+  grammar: optionsAnd(OPTIONS, selectionAndNode()),
+  async run({ input: words, options }, session): Promise<CommandResult<Explanation | Explanation[] | string>> {
+    const staging = session.stagingSession;
+    const { ids, node } = await selectedOn(staging ?? session, words, 'outermost');
+    const { answerWhy } = await import('../../../lib/why/answer.js');
     const { schedule } = await import('../../../lib/scheduler/schedule.js');
     const { asIfStarted } = await import('../../../lib/prediction/start.js');
-    const { cib, note } = await asIfStarted(session, await currentCib(session));
+    const { isUp, subjectNamed } = await import('../../../lib/services/explain/subject.js');
+    const { cib, note } = await asIfStarted(session, await stagedCib(staging ?? session));
     if (note) session.say('info', note);
-    const isLive = (await session.cib()).backend === 'live';
-    const cluster = schedule(cib, { now: session.now().getTime(), explain: true });
-    const { withIgnoredFailures } = await import('../../../lib/health/ignored-failures.js');
-    const { withOutputs } = await import('../../../lib/history/live/explanation-outputs.js');
+    const now = session.now().getTime();
+    const cluster = schedule(cib, { now, explain: true });
     const nodeId = ids.find((id) => cluster.nodesByName.has(id) && !cluster.resourcesById.has(id));
     if (nodeId !== undefined)
       throw new CibError('ENXIO', `${nodeId} is a node, not a resource: use \`describe ${nodeId}\``);
     const secret = await secretNames(session);
+    const isStaged = staging !== undefined;
+    const committed = isStaged ? schedule(await currentCib(session), { now }) : undefined;
     const explanations: Explanation[] = [];
-    for (const id of ids) {
-      const found = await withIgnoredFailures(session, cluster, explain(cluster, id, node, { isLive }));
-      explanations.push(await withOutputs(session, cluster, found, secret));
+    for (const resource of ids) {
+      const found = await answerWhy(session, cluster, {
+        resource,
+        node,
+        secret,
+        isStaged,
+        isSimulated: note !== undefined,
+      });
+      const before = committed && subjectNamed(committed, resource);
+      explanations.push(
+        isStaged && (!before || isUp(before, found.node) !== found.runs) ? withoutCommands(found) : found,
+      );
     }
-    const value = oneOrList(explanations);
-    return { value, onTerminal: Array.isArray(value) ? undefined : () => whyText(value, session) };
+    if (session.options.format !== 'text') return { value: oneOrList(explanations) };
+    const { briefText } = await import('../../../lib/why/brief.js');
+    const { explanationText } = await import('../../../lib/why/text.js');
+    return {
+      value: explanations.map((each) => (options.full ? explanationText(each) : briefText(each, now))).join('\n'),
+    };
   },
   output: oneOrListOf('explanation', EXPLANATION),
-  render: {
-    text: (value: Explanation | Explanation[]) =>
-      [value]
-        .flat()
-        .map((each) => explanationText(each))
-        .join('\n'),
-  },
 });

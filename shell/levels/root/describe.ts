@@ -8,7 +8,7 @@ import { type Expectation, existingId } from '../../grammar/expectation.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { command } from '../../level.js';
 import { AT, AT_HELP } from '../rule-time.js';
-import { wholeCib } from '../schedule.js';
+import { stagedCib, wholeCib } from '../schedule.js';
 import { SELECTOR_SYNTAX } from '../selector.js';
 import { clusterFor } from './get.js';
 
@@ -35,7 +35,7 @@ export const DESCRIBE = command({
   summary: 'Describe resources, nodes and constraints: state, settings, dependencies',
   help: `Shows the state, each configured setting that is in effect with its origin (own, template, group, clone, defaults, rule, or scheduler if that overrides the value), the location scores and the rules that match no node, the fencing levels, what the resource needs and what needs it, and its last failures. "Also stops" lists what may stop with it, through any number of mandatory dependencies, but not through node attributes. A running cluster adds the last fencing of a node, and the last changes, from its latest 100; \`cib log\` has more. For a tag or template, it lists the members or users; \`tag:TAG\` or a pattern describes each object that it selects. For a constraint, it shows the definition, the resources and the effect. Any other object has only its definition and changes.
 
-Secrets are masked, and staged edits are not included. Rules on node attributes are evaluated for the first node that runs the resource. --node selects a remote node instead of its connection resource.
+Secrets are masked. With staged edits, it describes the configuration that they would give, in the present state. Rules on node attributes are evaluated for the first node that runs the resource. --node selects a remote node instead of its connection resource.
 
 ${AT_HELP} The state and the failures remain the present ones.`,
   examples: ['describe vip', 'describe vip --at "Saturday 02:00"'],
@@ -46,7 +46,9 @@ ${AT_HELP} The state and the failures remain the present ones.`,
     const { describeAll } = await import('../../describe/subjects.js');
     const { lastFencing, recentChanges } = await import('../../describe/changes.js');
     const secret = await (await import('../secrets.js')).secretNames(session);
-    const stored = await wholeCib(session);
+    const committed = await wholeCib(session);
+    const staging = session.stagingSession;
+    const stored = staging ? await stagedCib(staging) : committed;
     const descriptions: Description[] = [];
     for (const found of await describeAll(
       await clusterFor(session, true, stored),
@@ -57,8 +59,9 @@ ${AT_HELP} The state and the failures remain the present ones.`,
     ))
       descriptions.push({
         ...found,
+        ...(staging && { staged: true }),
         lastFencing: await lastFencing(session, found),
-        changes: await recentChanges(await session.cib(), stored, found.id, secret),
+        changes: await recentChanges(await session.cib(), committed, found.id, secret),
       });
     if (session.options.format !== 'text') return { value: oneOrList(descriptions) };
     const { descriptionText } = await import('../../describe/text.js');

@@ -80,8 +80,13 @@ export function servicesTable(rows: readonly Row<'services'>[], terminal: Termin
     ...row,
     state: shownState(row, holdsInColumn(row.holds)),
     holds: row.holds && summarisedHolds(holdsInColumn(row.holds)).join(','),
+    missing: row.state === 'degraded' ? row.missing : null,
   }));
-  return rowsTable(['id', 'state', 'nodes', 'promoted', 'failures', 'holds', 'unmonitored'], compact, terminal);
+  return rowsTable(
+    ['id', 'state', 'nodes', 'promoted', 'missing', 'failures', 'holds', 'unmonitored'],
+    compact,
+    terminal,
+  );
 }
 
 const withRole = (id: string, role: string | null): string => (role === null ? id : `${id}:${role}`);

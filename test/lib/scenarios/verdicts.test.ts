@@ -47,7 +47,7 @@ t.test('starting a stopped database is a remedy, although it has no scores', asy
   await run('resource stop dbs');
   start(cluster);
   writeFileSync(file, saved().replace(/<nvpair [^>]*"master-db"[^>]*>/g, ''));
-  t.match((await step('resource why ip')).said, /ip would run on .*resource start dbs/s);
+  t.match((await step('resource why ip')).said, /resource start dbs\n +then ip would run on /);
 });
 
 t.test('nothing to simulate is no approval', async (t) => {
@@ -126,7 +126,7 @@ t.test('why names the attribute of a rule, and the graph has rules and colocatio
 t.test('why suggests moving the primary, with the cost', async (t) => {
   const { step } = await running(t, WITH_PRIMARY);
   t.match(
-    (await step('resource why ip node2')).said,
+    (await step('resource why ip node2 --full')).said,
     /move the promoted role of dbs to node2.*\n.*\nCost: db would be demoted on node1/,
   );
 });
@@ -142,7 +142,7 @@ t.test('why names missing capacity, and what a start would evict', async (t) => 
     'property placement-strategy=utilization',
     'node 1: node1 utilization cpu=4',
   ]);
-  t.match((await step('resource why b')).said, /^Cost: .*a would stop on node1/m);
+  t.match((await step('resource why b')).said, /, but .*a would stop on node1/);
   await run('resource start b');
   t.match((await step('resource why a node1')).said, 'needs cpu=3, but 2 is free (used by b)');
 });

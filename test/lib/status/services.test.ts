@@ -163,7 +163,7 @@ t.test(
         now: NOW,
       });
       await run('get services a');
-      t.equal(output().trim().split('\t').at(-2), activity, `${history}`);
+      t.equal(output().trim().split('\t')[6], activity, `${history}`);
     }
   },
 );
@@ -188,7 +188,7 @@ t.test('nothing is recovering while fencing fails', async (t) => {
     now: NOW,
   });
   await run('get services a');
-  t.match(output(), /^a\tunreachable\t.*\t-\ta\n$/);
+  t.match(output(), /^a\tunreachable\t.*\t-\ta\ta\n$/);
 });
 
 t.test('a recovery in place lasts until the last member has started', async (t) => {
@@ -203,7 +203,7 @@ t.test('a recovery in place lasts until the last member has started', async (t) 
     now: NOW,
   });
   await run('get services g');
-  t.match(output(), /^g\tchanging\t.*\trecovering\ta,b\n$/);
+  t.match(output(), /^g\tchanging\t.*\trecovering\ta,b\tb\n$/);
 });
 
 t.test('a clone with two primaries is not moved, since either could be meant', async (t) => {

@@ -136,5 +136,5 @@ t.test('bans by failures, overridden options and fencing levels', async (t) => {
     t.match(output(), expected, line);
   }
   await run('resource why bad');
-  t.equal(output().match(/cannot run on n1, n2: start failed/g)?.length, 1);
+  t.equal(output().match(/start of bad failed on n1, n2/g)?.length, 1);
 });

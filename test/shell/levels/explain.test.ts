@@ -11,12 +11,12 @@ const UP = SMALL.replace('<status/>', `<status>${STATE('1', 'alpha')}${STATE('2'
 
 t.test('why', async (t) => {
   const { run, output } = bench(t.testdir(), { cib: UP, now: NOW });
-  t.ok(await run('resource why vip'));
+  t.ok(await run('resource why vip --full'));
   const text = output();
   t.match(text, 'vip is not running yet; a start is scheduled.');
   t.match(text, /alpha: 100, chosen \(vip\)\n +\+100 {2}location constraint vip-on-alpha\n/);
 
-  await run('resource why web beta');
+  await run('resource why web beta --full');
   t.match(output(), /web is not running on beta, and no start is scheduled\.[\s\S]*-INFINITY {2}colocation with vip/);
   t.equal(await run('resource why nothing'), false);
   t.match(output(), 'resource nothing not found');

@@ -63,7 +63,11 @@ t.test('health names a group for all its members', async (t) => {
     });
   const texts = (findings: ReturnType<typeof down>[]) => foldFindings(findings, groups, true).map(({ text }) => text);
   t.same(texts(SHOP.members.map(down)), ['service shop is down']);
-  t.same(texts(['b', 'c'].map(down)), ['b is down', 'c is down']);
+  t.same(texts(['b', 'c'].map(down)), ['service shop (b, c) is down']);
+  const resources = [...SHOP.members, 'db'];
+  t.same(texts([finding('recovery-blocked', `recovery of ${resources.join(', ')} is blocked`, { resources })]), [
+    'recovery of shop, db is blocked',
+  ]);
   t.same(texts([...SHOP.members, 'db'].map(slow)), [
     'if this node fails, downtime is about 3s for db; at least 2s for shop',
   ]);

@@ -186,8 +186,12 @@ function runController(spawned: Spawned): Promise<ControllerDriver> {
     files: system.files,
     runDirectory: RUN_DIRECTORY,
     boot: machine.bootId,
-    log(level, text) {
-      if (!process.hasCrashed) site.note(`${machine.node.name} ${level}: ${text}`);
+    log(level, text, event) {
+      if (process.hasCrashed) return;
+      const node = machine.node.name;
+      const at = clock.now();
+      site.note(`${node} ${level}: ${text}`);
+      if (event) site.events.push({ ...event, at, time: new Date(at).toISOString(), node, program: 'controller' });
     },
     uuid: () => site.uuid(),
     processors: () => ({ average: 0, cores: CORES }),

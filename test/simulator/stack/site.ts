@@ -4,6 +4,7 @@ import type { FencingAction } from '../../../lib/clients/fencer/fencer.js';
 import { START_KIND, type StartKind } from '../../../lib/clients/launcher/launcher.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import type { QuorumVotes } from '../../../lib/corosync/votes.js';
+import type { Fact } from '../../../lib/history/incidents/evidence.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { type Fault, Reality } from '../agents.js';
 import { FakePower } from '../fencer.js';
@@ -80,6 +81,8 @@ export class Site {
   /** An operator's tool is about to change the CIB. */
   onChange = (_request: Request): void => {};
   /** A fencer reports a result. */
+  /** The controllers' event logs. */
+  readonly events: Fact[] = [];
   onFencingResult = (_action: FencingAction): void => {};
   onLogged = (_line: string): void => {};
   private readonly boots = new Map<string, number>();

@@ -4,7 +4,9 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { unpackConstraints } from '../../../lib/scheduler/constraints/constraints.js';
+import type { Explanation } from '../../../lib/services/explain/explanation.js';
 import { pendingTransition } from '../../../lib/status/rows/transition.js';
+import { briefText } from '../../../lib/why/brief.js';
 import { viewOf } from '../../../web/view/cluster.js';
 import { bench } from '../../shell/harness.js';
 import { EPOCH_MS } from '../host.js';
@@ -95,6 +97,10 @@ export class Reader {
     const rows = await this.result<Columns>('get services');
     const descriptions = await this.result<Row & { id: string }>(`describe ${SERVICES.join(' ')}`);
     const whys = await this.why(SERVICES);
+    for (const why of whys) {
+      const text = briefText(why as Explanation, this.now);
+      assert(text.trimEnd().split('\n').length <= 10, `why takes more than ten lines:\n${text}`);
+    }
     const page = await this.page(cib);
     const findings: (Text & { code?: string })[] = (await this.onCopy(cib, 'cluster health')).result;
     const errors: string[] = (await this.onCopy(cib, 'audit nodes')).status.errors ?? [];

@@ -6,6 +6,7 @@ import { NODES } from './plan-changes.js';
 import { namedBy } from './views-causes.js';
 import { CLONES, PARTS, PRIMITIVES, partsOf, SERVICES } from './views-cluster.js';
 import type { ServiceViews, Views } from './views-read.js';
+import type { Summary } from './views-summaries.js';
 
 /** The truth, for the views of one node. */
 export interface Truth {
@@ -150,6 +151,17 @@ function checkFaults(truth: Truth, { services, health, audit }: Views): void {
   const failed = inHealth('has failed on');
   const failedServices = SERVICES.filter((id) => partsOf(id).some((part) => failed.includes(part)));
   same(failedServices.flatMap(partsOf), partsIn('failed'), 'views differ: failed in the health');
+}
+
+/** Every summary names the services that lack a member or their primary, and no others. */
+export function checkSummaries(truth: Truth, summaries: Readonly<Record<string, Summary>>): void {
+  const isDown = (id: string): boolean =>
+    missingOf(truth, partsOf(id)).length > 0 || lacksPrimary(truth.reality, partsOf(id));
+  const down = SERVICES.filter(isDown);
+  for (const [name, { named, count }] of Object.entries(summaries)) {
+    const isRight = count === down.length && named.every(isDown);
+    assert(isRight, `wrong summary: ${name} has ${count} down (${named}), but these are: ${down}`);
+  }
 }
 
 export function checkViews(truth: Truth, views: Views): void {

@@ -7,6 +7,7 @@ import { parseXml } from '../../../cib/xml/parse.js';
 import { loadEngine } from '../../../cib/xpath/select.js';
 import type { ShellOptions } from '../../../shell/session.js';
 import { pairs } from '../../harness/cib.js';
+import { EPOCH_MS } from '../host.js';
 import { Random } from '../random.js';
 import { runCrm } from './crm.js';
 import type { Machine } from './machine.js';
@@ -16,7 +17,8 @@ import { Shop } from './shop.js';
 import { type Named, namedBy, removalOf } from './views-causes.js';
 import { BLOCKING, CAPACITY, drawConstraints, drawTrouble, partsOf, RESOURCES, SERVICES } from './views-cluster.js';
 import { Reader } from './views-read.js';
-import { checkViews, lacksPrimary, type Truth } from './views-rules.js';
+import { checkSummaries, checkViews, lacksPrimary, type Truth } from './views-rules.js';
+import { summariesOf } from './views-summaries.js';
 
 /** Longer than a monitor's interval, and than the detection and fencing of a lost node. */
 const QUIET_MS = 15_000;
@@ -31,6 +33,7 @@ class ViewsRun extends Shop {
   private readonly blocked = new Map<string, string>();
   private readonly fenced = new Set<string>();
   private actedAt = 0;
+  private isBuilt = false;
 
   constructor(
     random: Random,
@@ -55,6 +58,16 @@ class ViewsRun extends Shop {
     const { timeline } = this.site;
     this.actedAt = timeline.now;
     await this.until(() => timeline.now - this.actedAt > QUIET_MS);
+    if (this.isBuilt) await this.checkSummaries();
+  }
+
+  /** The summaries cannot know what a node runs that is cut off and not fenced. */
+  private async checkSummaries(): Promise<void> {
+    const { site } = this;
+    const machine = [...site.machines.values()].find(({ node }) => !site.isCutOff(node.name)) as Machine;
+    const truth = await this.truthOn(machine);
+    if (truth.lost.length > 0 || !site.isIdle) return;
+    checkSummaries(truth, await summariesOf(this.home, truth.text, EPOCH_MS + site.timeline.now, site.events));
   }
 
   private partitionOf(node: string): string[] {
@@ -250,6 +263,7 @@ class ViewsRun extends Shop {
   async play(): Promise<void> {
     const { random, site } = this;
     await this.build();
+    this.isBuilt = true;
     for (let left = random.pick([1, 2, 3, 4]); left > 0; left--) await this.makeTrouble(left);
     if (random.chance(0.4)) await this.split();
     await this.check(this.client);

@@ -102,7 +102,7 @@ export class Causes {
     if (onset.kind !== 'action') return extend(await this.traceNodeDown(onset), place);
     if (onset.resource !== resource) return extend(await this.traceOperation(onset), place);
     if (isScheduledStop(onset)) return this.traceScheduled(onset);
-    return onset.interval > 0 ? failure(onset) : this.traceProbe(onset);
+    return onset.interval > 0 || onset.action === 'start' ? failure(onset) : this.traceProbe(onset);
   }
 
   /** Attributes an outage to a cluster-wide restart, whose nodes go down at slightly different times. */

@@ -9,6 +9,7 @@ import { tryOrUndefined } from '../../../../cib/result/error.js';
 import { parseLocalTime } from '../../../../cib/time/wall-clock.js';
 import { parseDocument as parseCorosync } from '../../../corosync/document.js';
 import { detectionMs } from '../../../hosts/corosync/timing.js';
+import { unpackWithConstraints } from '../../../scheduler/dependencies/dependencies.js';
 import type { Input } from '../../../simulation/causes/difference.js';
 import { lineTime } from '../../report/logs.js';
 import type { FetchInputs } from '../../report/request.js';
@@ -16,7 +17,7 @@ import { clockErrors } from '../../timeline/clocks.js';
 import type { Log, Report } from '../../timeline/report.js';
 import { type Evidence, type Fact, type NodeHost, type Operation, ofKind, type Transition } from '../evidence.js';
 import { survivorsView } from '../membership.js';
-import { inventoryOf } from '../replay/inventory.js';
+import { presentInventory } from '../replay/inventory.js';
 import { parseCibChanges } from './cib-changes.js';
 import { recordedOperations } from './cib-history.js';
 import { erasedInstancesIn } from './erased.js';
@@ -41,7 +42,8 @@ export async function readEvidence(report: Report, fetchInputs?: FetchInputs): P
   const inputs = new ReportInputs(report, transitions, survivorFacts[0]?.at ?? 0, fetchInputs);
   const current = await readCib(currentCibFile(report), parseLocalTime(report.created) || 0);
   const first = await inputs.initial(survivorFacts);
-  const clusters = [first, current].map((input) => input && unpack(input.cib, { now: input.now, validateOnly: true }));
+  const latest = current && unpackWithConstraints(current.cib, current.now);
+  const clusters = [first && unpack(first.cib, { now: first.now, validateOnly: true }), latest];
   const { nodes, hosts } = nodesIn(clusters.filter((cluster) => cluster !== undefined));
   const withLog = new Set(logged.map(({ node }) => node));
   // A node whose log has no events does not count as missing.
@@ -66,7 +68,7 @@ export async function readEvidence(report: Report, fetchInputs?: FetchInputs): P
     nodesWithoutLog,
   );
   const facts = [...unloggedOperations, ...commits, ...survivorFacts].sort((a, b) => a.at - b.at);
-  const present = clusters[1] && inventoryOf(clusters[1]);
+  const present = latest && presentInventory(latest);
   const unobservedNodes = observed.length > 0 ? [] : nodesWithoutLog;
   const evidence = {
     facts,

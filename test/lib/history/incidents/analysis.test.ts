@@ -94,6 +94,32 @@ t.test('failed fencing explains why a resource is still down', async (t) => {
   );
 });
 
+t.test('a group has one outage, however often a cleanup moves its first member', async (t) => {
+  const failed = { failed: true, result: 'Error' };
+  const state = { ...presentWith({ service: 'shop', isMissing: false }).get('web') } as ResourceState;
+  const facts = [
+    operation(2, 'a', 'start', 'app'),
+    operation(10, 'a', 'monitor', 'app', FAILED_MONITOR),
+    operation(12, 'a', 'start', 'app', failed),
+    operation(50, 'a', 'monitor', 'web', FAILED_MONITOR),
+    operation(51, 'b', 'start'),
+    operation(103, 'b', 'start', 'app'),
+  ];
+  const incidents = await analyse(facts, { present: new Map(['web', 'app'].map((id) => [id, state])) }).incidents();
+  t.match(incidentsText(incidents), /^.* monitor of app on a failed: Not running\n {2}shop {2}down 93\.0s to .*\n$/);
+});
+
+t.test('a resource whose first start fails is down, and one that is stopped on purpose is not', async (t) => {
+  const facts = [operation(5, 'a', 'stop'), operation(10, 'a', 'start', 'app', { failed: true, result: 'Error' })];
+  const text = incidentsText(await analyse(facts, { present: presentWith({ isMissing: false }) }).incidents());
+  t.match(text, /web {2}disabled {2}stopped on a\n.* start of app on a failed: Error\n {2}app .* failed to start on a/);
+});
+
+t.test('the title of an incident names the failure that followed its cause', async (t) => {
+  const facts = [operation(5, 'a', 'stop'), operation(10, 'a', 'start', 'web', { failed: true, result: 'Error' })];
+  t.match(incidentsText(await analyse(facts).incidents()), 'cause unknown; start of web on a failed: Error\n');
+});
+
 t.test('secrets in exit reasons are masked, unless masking is off', async (t) => {
   const reason = 'login with password=S1 failed';
   const facts = [

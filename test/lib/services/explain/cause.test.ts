@@ -3,6 +3,7 @@ import { parseXml } from '../../../../cib/xml/parse.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
 import { explain } from '../../../../lib/why/explain.js';
 import { explanationText } from '../../../../lib/why/text.js';
+import { runTyped } from '../../../../shell/terminal/repl.js';
 import { meta, primitive } from '../../../harness/cib.js';
 import { bench } from '../../../shell/harness.js';
 import { cibOf, type Situation } from '../../scheduler/placed.js';
@@ -95,12 +96,38 @@ t.test('a red node is explained by its attribute', async (t) => {
   t.match(explanationText(whyIn(xml)), 'node health (migrate-on-red; #health-cpu=red)');
 });
 
-t.test('on a terminal, the details do not scroll them away', async (t) => {
+t.test('the short answer has the cause and the fix, and points to the details', async (t) => {
   const { run, output } = bench(t.testdir(), { cib: LONG, rows: 24, now });
   await run('resource why x');
   const text = output();
-  t.match(text, /target-role of vip is Stopped.*crm resource start vip.*\| less/s);
-  t.ok(text.split('\n').length <= 24, text);
+  t.match(text, /target-role of vip is Stopped.*crm resource start vip.*why x --full/s);
+  t.ok(text.trimEnd().split('\n').length <= 10, text);
+});
+
+t.test('why and describe answer for the staged edits, and say so', async (t) => {
+  const { session, run, output } = bench(t.testdir(), {
+    cib: cibOf({ resources: x, active: { x: 'n1' } }),
+    now,
+    answers: [],
+  });
+  await run('configure', 'set x.meta.target-role Stopped');
+  output();
+  await runTyped(session, 'why x');
+  const text = output();
+  t.match(text, /^With the staged edits, x is running, and will be stopped\.\nCause: +target-role of x is Stopped/);
+  t.notMatch(text, 'crm resource start', 'that command would not change the staged edits');
+  await runTyped(session, 'describe x');
+  t.match(output(), /^Staged: .*target-role=Stopped/ms);
+});
+
+t.test('describe shows when a ban ends, in crm syntax', async (t) => {
+  const { run, output } = bench(t.testdir(), { cib: cibOf({ resources: x, active: { x: 'n1' } }), now });
+  await run('resource ban x n2 P400D');
+  output();
+  await run('describe x');
+  t.match(output(), /n2 -INFINITY \(.*until\s+2027-02-0/);
+  await run('describe cli-ban-x-on-n2');
+  t.match(output(), /^location cli-ban-x-on-n2 x /);
 });
 
 t.test('no stop is announced that cannot happen', async (t) => {

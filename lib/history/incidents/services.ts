@@ -1,8 +1,7 @@
-/** An incident as a table, with one row for each service. */
-import { groupBy } from '../../cib/order/lists.js';
-import type { GroupIndex } from '../../cib/view/view.js';
-import { boundsText, downText } from '../../lib/history/incidents/format.js';
-import type { Downtime, Interruption } from '../../lib/history/incidents/incident.js';
+/** An incident as a table, with one row for each service, for the shell and the web UI. */
+import { groupBy } from '../../../cib/order/lists.js';
+import { boundsText, downText, isStillDown } from './format.js';
+import type { Downtime, Interruption } from './incident.js';
 
 type Bounds = Pick<Downtime, 'atLeast' | 'atMost'>;
 
@@ -11,20 +10,20 @@ export interface ServiceOutage {
   readonly from: string;
   /** Undefined if it has not come back. */
   readonly to: string | undefined;
-  /** Undefined if it is still down, or was deleted. */
+  /** Undefined if it is still down, or was deleted or disabled. */
   readonly downtime: Bounds | undefined;
   /** Those of the member that was down longest, oldest first. */
   readonly interruptions: readonly Interruption[];
 }
 
-const isOngoing = ({ interruptions }: ServiceOutage): boolean =>
-  interruptions.some(({ downtime, deleted }) => !downtime && !deleted);
+export const isOngoing = ({ interruptions }: ServiceOutage): boolean => interruptions.some(isStillDown);
 
 /** The time before detection counts, or a service that only restarted could outrank those of a lost node. */
 const lengthOf = (outage: ServiceOutage): number =>
   isOngoing(outage) ? Number.MAX_VALUE : (outage.downtime?.atMost ?? outage.downtime?.atLeast ?? -1);
 
-const longestFirst = (a: ServiceOutage, b: ServiceOutage): number => lengthOf(b) - lengthOf(a);
+const longestFirst = (a: ServiceOutage, b: ServiceOutage): number =>
+  lengthOf(b) - lengthOf(a) || (b.downtime?.atLeast ?? 0) - (a.downtime?.atLeast ?? 0);
 
 /** A bound that is unknown for one is unknown for all. */
 const combined = (all: readonly Bounds[], combine: (a: number, b: number) => number): Bounds =>
@@ -46,8 +45,8 @@ function outageOf(service: string, ofMember: readonly Interruption[]): ServiceOu
 }
 
 /** The longest first. */
-export const serviceOutages = (interruptions: readonly Interruption[], services: GroupIndex): ServiceOutage[] =>
-  [...groupBy(interruptions, ({ resource }) => services.get(resource.replace(/:\d+$/, ''))?.id ?? resource)]
+export const serviceOutages = (interruptions: readonly Interruption[]): ServiceOutage[] =>
+  [...groupBy(interruptions, ({ service, resource }) => service ?? resource)]
     .flatMap(([service, all]) =>
       [...groupBy(all, ({ resource }) => resource).values()]
         .map((ofMember) => outageOf(service, ofMember))

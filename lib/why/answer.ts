@@ -1,0 +1,85 @@
+/** The answer of `why`: an explanation, with what only a running cluster knows. All of it comes from the local daemons. */
+
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
+import { ignoreCibError } from '../../cib/result/error.js';
+import { withClient } from '../clients/with-client.js';
+import { readJournal } from '../editing/journal.js';
+import { withIgnoredFailures } from '../health/ignored-failures.js';
+import { type EventContext, openEventAccess } from '../history/live/access.js';
+import { withOutputs } from '../history/live/explanation-outputs.js';
+import { fencingHistory } from '../history/live/failed-fencing.js';
+import { QUOTE_TIMEOUT_MS, searchNode } from '../history/live/search.js';
+import type { Explanation } from '../services/explain/explanation.js';
+import { type Subject, subjectNamed } from '../services/explain/subject.js';
+import { changeBehind } from './change.js';
+import { explain } from './explain.js';
+import { downSince, follows } from './since.js';
+
+/** Bounds the cost on a cluster with a long history. */
+const MAX_CHANGES = 100;
+const MAX_LOGGED_FAILURES = 20;
+
+export interface Question {
+  readonly resource: string;
+  readonly node?: string | undefined;
+  readonly secret?: RegExp | undefined;
+  /** The cluster has staged edits, which the journal knows nothing of. */
+  readonly isStaged?: boolean;
+  /** The status is a prediction, so its times mean nothing. */
+  readonly isSimulated?: boolean;
+}
+
+type Context = EventContext & Parameters<typeof withIgnoredFailures>[0];
+
+/**
+ * @param cluster scheduled with `RunOptions.explain`
+ * @throws CibError `ENXIO` if there is no such resource or node
+ */
+export async function answerWhy(context: Context, cluster: PresentCluster, question: Question): Promise<Explanation> {
+  const { resource, node, secret, isStaged } = question;
+  const client = await context.cib();
+  const isLive = client.backend === 'live';
+  const found = await withIgnoredFailures(context, cluster, explain(cluster, resource, node, { isLive }));
+  const explanation = await withOutputs(context, cluster, found, secret);
+  if (isStaged) return { ...explanation, staged: true };
+  const subject = subjectNamed(cluster, resource) as Subject;
+  const hasOfflineNode = cluster.nodes.some(({ online }) => !online);
+  const onset = question.isSimulated
+    ? undefined
+    : downSince(subject, isLive && hasOfflineNode ? await fencingTimes(context) : undefined);
+  const since = onset && { since: { time: new Date(onset.time).toISOString(), isExact: onset.isExact } };
+  const isFine =
+    node !== undefined || (explanation.runs && explanation.missing.length + explanation.failures.length === 0);
+  const range = { configuration: true, last: MAX_CHANGES };
+  const journal = isLive && !isFine && (await readJournal(client, range, secret).catch(ignoreCibError));
+  if (!journal) return { ...explanation, ...since };
+  const onsets = [...(onset ? [onset.time] : []), ...(await failureTimes(context, explanation))];
+  const { change, undo } = await changeBehind({ cluster, explanation, journal, onsets, secret });
+  // A start or the end of a standby says more than an undo. After a cleanup alone, the resource would fail again.
+  const isUndoBetter = !explanation.remedy?.isRoutine || explanation.failures.some(({ isCause }) => isCause);
+  // It ran until that change, whose restart has overwritten the record of its stop.
+  if (since && change?.isCause && follows(Date.parse(change.time), onset.time)) since.since.isExact = true;
+  return { ...explanation, ...since, ...(change && { change }), ...(undo && isUndoBetter && { remedy: undo }) };
+}
+
+async function fencingTimes(context: EventContext): Promise<Map<string, number> | undefined> {
+  const history = await fencingHistory(context).catch(ignoreCibError);
+  const done = history?.filter(({ action, state }) => action !== 'on' && state === 'success');
+  return done && new Map(done.toReversed().map(({ target, completedAt = 0 }) => [target, completedAt]));
+}
+
+/** When the errors that keep the resource down have occurred. A cleanup erases the earlier ones only from the CIB. */
+async function failureTimes(context: EventContext, { failures }: Explanation): Promise<number[]> {
+  const [failure] = failures.filter(({ isCause }) => isCause);
+  if (!failure) return [];
+  const { resource, operation: action, nodes, error } = failure;
+  const search = { of: 'action', count: MAX_LOGGED_FAILURES, maxLines: 1, selectors: [{ resource, action }] } as const;
+  const found = await withClient(openEventAccess(context), (access) =>
+    Promise.all(nodes.map((node) => searchNode(access, { node, state: 'ready' }, search, QUOTE_TIMEOUT_MS))),
+  ).catch(ignoreCibError);
+  return (found ?? [])
+    .flatMap(({ events }) => events)
+    .flatMap((event) =>
+      event.kind === 'action' && (event.reason ?? event.result) === error ? Date.parse(event.time) - event.took : [],
+    );
+}
