@@ -100,6 +100,7 @@ export const SLOW_TESTS = [
   'simulator/cleanups',
   'simulator/leases',
   'simulator/trials',
+  'simulator/why',
   'tools/cibadmin',
   'tools/clone-ids',
   'tools/crm_attribute',
