@@ -16,7 +16,7 @@ export {
   removeWithMembers,
 } from './workspace/remove.js';
 export { rename, rewriteNames } from './workspace/rename.js';
-export { detectRename, revise, reviseThrough } from './workspace/revise.js';
+export { detectRename, keysIn, revise, reviseThrough } from './workspace/revise.js';
 export { guardId, isGuardId, matchesPattern, probingLocations } from './workspace/unfinished.js';
 export { define, update, updateThrough } from './workspace/update.js';
 export { changeValues, type ValueChange } from './workspace/values.js';

@@ -2,7 +2,7 @@
 
 import { CibError, errorsIn } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import { detectRename, reviseThrough } from '../../lib/editing/edits.js';
+import { detectRename, keysIn, reviseThrough } from '../../lib/editing/edits.js';
 import { assignIds, idOf, NODE, objectKey, type PlacedDraft } from '../../lib/editing/objects.js';
 import { Configuration, existingOf, Workspace } from '../../lib/editing/workspace.js';
 import { adviseIntervals, findMetadata } from '../agents/complete.js';
@@ -59,7 +59,9 @@ export async function load(
       if (entry) standIns.add(editor, { ...entry, kind, ids: [idOf(kind, element)] });
     };
     const onDangling = (dangling: readonly CibError[]): void => dangling.forEach(refuse);
-    const options = { refuse, onOmitted, isExcerpt: covered.size > 0, ...(opened && { onDangling }) };
+    const shown =
+      covered.size > 0 ? keysIn(opened && covered.size < workspace.objects.length ? draftsIn(opened) : []) : undefined;
+    const options = { refuse, onOmitted, shown, ...(opened && { onDangling }) };
     try {
       return reviseThrough(editor, renaming, drafts, part, options).changed;
     } catch (error) {

@@ -14,7 +14,7 @@ import { isValidId, withoutIds } from '../objects/identity.js';
 import { NODE } from '../objects/kinds.js';
 import type { Configuration, ConfigurationEditor } from './configuration.js';
 import type { OnForceable } from './dangling.js';
-import { existingOf } from './drafts.js';
+import { existingOf, keyOf } from './drafts.js';
 import { describe } from './remove.js';
 import { rename } from './rename.js';
 import { objectsByKey, type Updated, type UpdateOptions, updateThrough } from './update.js';
@@ -23,7 +23,8 @@ import type { Workspace } from './workspace.js';
 /**
  * As `update`, but an object whose id alone was changed is renamed, so that references to it follow.
  * @param readOriginal reads the text as it was before the edit
- * @param onDangling receives the references that remain in the text to the objects that it removes
+ * @param onDangling receives the references that remain in the text to the objects that it removes, and the effects
+ * on objects outside the text
  * @returns a message for each side effect
  */
 export async function revise(
@@ -34,14 +35,18 @@ export async function revise(
   onDangling: OnForceable,
 ): Promise<readonly string[]> {
   const renaming = await detectRename(workspace, readOriginal, edited);
+  const shown = part.length < workspace.objects.length ? keysIn(await readOriginal()) : [];
   let remarks: readonly string[] = [];
   workspace.edit((editor) => {
-    const outcome = reviseThrough(editor, renaming, edited, part, { isFresh: true, isExcerpt: true, onDangling });
+    const outcome = reviseThrough(editor, renaming, edited, part, { isFresh: true, shown, onDangling });
     remarks = outcome.remarks;
     return outcome.changed;
   });
   return remarks;
 }
+
+/** For `UpdateOptions.shown`. */
+export const keysIn = (drafts: readonly DraftObject[]): string[] => [...objectsByKey(drafts).keys()];
 
 interface Renaming {
   readonly from: ConfiguredObject;
@@ -65,8 +70,9 @@ export function reviseThrough(
   for (const { element } of edited) rewriteDraft(element, renamer);
   // Bans and a remote node may have been renamed with it, and their old statements must not bring them back.
   const drafts = edited.filter((draft) => !draft.isUnchanged || existingOf(editor, draft));
-  const shown = part.map((object) => (objectKey(object) === objectKey(from) ? { ...object, id: to } : object));
-  const outcome = updateThrough(editor, drafts, shown, options);
+  const covered = part.map((object) => (objectKey(object) === objectKey(from) ? { ...object, id: to } : object));
+  const shown = options.shown?.concat(keyOf({ ...from, id: to }));
+  const outcome = updateThrough(editor, drafts, covered, { ...options, shown });
   return { changed: [...renamed, ...outcome.changed], remarks: [...remarks, ...outcome.remarks] };
 }
 

@@ -20,7 +20,8 @@ import { constraintsOn, needsCopies } from './constraints.js';
 import { type OnForceable, referencesLostBy, strayMonitors } from './dangling.js';
 import { existingOf, keyOf, placeOf, type Refuse } from './drafts.js';
 import { create, idTaken, releaseMembers, replace } from './put.js';
-import { describe, hanging, lostReferences, type Remark, removeObjects } from './remove.js';
+import { hanging, lostReferences, type Remark, removeObjects } from './remove.js';
+import { refuseTakeover, unseenAmong, watchUnshown } from './unshown.js';
 import type { Workspace } from './workspace.js';
 
 /**
@@ -65,8 +66,11 @@ export interface UpdateOptions {
   readonly method?: Method;
   /** The text was just printed from this configuration. */
   readonly isFresh?: boolean;
-  /** The text showed only `part`. A statement adds to another option set or node, whose values the user did not see. */
-  readonly isExcerpt?: boolean;
+  /**
+   * For an edited text: the keys of the objects that it showed besides `part`, such as the members in a container's XML.
+   * It may add to another option set or node, and `onDangling` receives its effects on any other object.
+   */
+  readonly shown?: readonly string[] | undefined;
   /** Receives a warning for each retired property, instead of the remarks. */
   readonly warn?: Remark | undefined;
   /** Receives the errors of single statements, which then do not fail the update. */
@@ -92,7 +96,7 @@ export function updateThrough(
   editor: ConfigurationEditor,
   written: readonly PlacedDraft[],
   part: readonly ConfiguredObject[],
-  { method = 'replace', isFresh = false, isExcerpt = false, warn, refuse, onOmitted, onDangling }: UpdateOptions,
+  { method = 'replace', isFresh = false, shown, warn, refuse, onOmitted, onDangling }: UpdateOptions,
 ): Updated {
   const remarks = new Set<string>();
   const remark: Remark = (text) => remarks.add(text);
@@ -110,19 +114,33 @@ export function updateThrough(
   const expected = new Map((gone.length > 0 ? editor.objects : []).map((object) => [keyOf(object), object]));
   for (const [key, { kind, element }] of stated) expected.set(key, { kind, element, id: idOf(kind, element) });
   for (const object of gone) expected.delete(keyOf(object));
-  const unseen = isExcerpt ? unseenAmong(editor, written, covered) : new Set<string>();
-  for (const draft of written.filter((each) =>
-    unseen.has(keyOf({ kind: each.kind, id: idOf(each.kind, each.element) })),
-  ))
-    attempt(draft, refuse, () => refuseTakeover(draft, gone));
+  const seen = shown && new Set([...shown, ...covered.map(keyOf)]);
+  const unseen = seen ? unseenAmong(editor, stated.values(), seen) : new Set<string>();
+  for (const draft of unseen.size > 0 ? stated.values() : []) {
+    const existing = existingOf(editor, draft);
+    if (existing && unseen.has(keyOf(existing))) attempt(draft, refuse, () => refuseTakeover(existing, draft, gone));
+  }
   throwAll(errors);
-  const changed = putAll(editor, { stated, gone, retyped, unseen, remark, method, refuse, onOmitted, errors });
+  const sideEffects = seen && watchUnshown(editor, (key) => seen.has(key) || stated.has(key));
+  const isExcerpt = seen !== undefined;
+  const changed = putAll(editor, {
+    stated,
+    gone,
+    retyped,
+    unseen,
+    isExcerpt,
+    remark,
+    method,
+    refuse,
+    onOmitted,
+    errors,
+  });
   const rest = gone.filter((object) => !isRemovedFirst(object) && editor.contains(object.element));
   const removeRest = (): void => removeObjects(editor, rest, remark);
   const dangling = rest.length > 0 ? referencesLostBy(removeRest, editor, [...stated.values()]) : undefined;
   const { errors: broken = [], warnings: untagged = [] } = dangling ?? {};
   // In an editor, the user has the tag's statement at hand.
-  if (isExcerpt) onDangling?.([...strayMonitors(written, part), ...broken, ...untagged]);
+  if (sideEffects) onDangling?.([...strayMonitors(written, part), ...broken, ...untagged, ...sideEffects()]);
   else onDangling?.([...strayMonitors(written, part), ...broken], untagged);
   const lost = [...expected.values()].filter(({ kind, id }) => !editor.findAs(kind, id));
   const shrunk = [...editor.changed].flatMap((id) => editor.findResource(id) ?? []);
@@ -130,26 +148,6 @@ export function updateThrough(
     remarks.add(lostReferences(object));
   }
   return { changed, remarks: [...new Set([...remarks, ...lost.map(hanging)])] };
-}
-
-/** The keys of the existing objects that the drafts change, but that the text did not show. */
-function unseenAmong(
-  editor: ConfigurationEditor,
-  drafts: readonly PlacedDraft[],
-  shown: readonly ConfiguredObject[],
-): Set<string> {
-  const changing = drafts.filter(({ isUnchanged, isImplied }) => !isUnchanged && !isImplied);
-  const keys = new Set(changing.flatMap((draft) => existingOf(editor, draft) ?? []).map(keyOf));
-  for (const object of shown) keys.delete(keyOf(object));
-  return keys;
-}
-
-/** The text lacks one object, and redefines another that it did not show: both would be lost. */
-function refuseTakeover({ kind, element }: DraftObject, gone: readonly ConfiguredObject[]): void {
-  const renamed = kind !== NODE && !isOptions(kind) && gone.find((object) => object.kind === kind);
-  if (!renamed) return;
-  const word = idOf(kind, element);
-  throw new CibError('EEXIST', `cannot rename ${renamed.id} to ${word}: that id is in use`, { word });
 }
 
 function refuseExisting({ kind }: DraftObject, existing: ConfiguredObject | undefined): void {
@@ -183,6 +181,7 @@ interface Update {
   /** Objects whose id a draft of another kind takes over. */
   readonly retyped: readonly ConfiguredObject[];
   readonly unseen: ReadonlySet<string>;
+  readonly isExcerpt: boolean;
   readonly remark: Remark;
   readonly method: Method;
   readonly refuse: Refuse;
@@ -296,10 +295,10 @@ function putOne(editor: ConfigurationEditor, draft: DraftObject, update: Update)
   const { stated, remark } = update;
   const existing = existingOf(editor, draft);
   const method = isUnseen(existing, update) ? 'define' : update.method;
-  const isStated = (object: ConfiguredObject): boolean => stated.has(keyOf(object));
+  // Constraints do not pass to a new container in the whole text, so they do not in a part of it either.
+  const isStated = (object: ConfiguredObject): boolean => update.isExcerpt || stated.has(keyOf(object));
   const isAdded = isOptions(draft.kind) ? method !== 'replace' : draft.kind === NODE && method === 'define';
   if (!existing || !isSameKind(existing, draft) || isAdded) return create(editor, draft, remark, isStated);
-  if (isUnseen(existing, update)) remark(`${describe(existing)} existed outside the text, and is replaced`);
   const state = method === 'add' && draft.kind === NODE && settingsOf(existing.element, 'instance_attributes');
   const id = replace(editor, draft, existing, remark, isStated);
   if (state) keepNodeState(editor, state, draft.element, remark);

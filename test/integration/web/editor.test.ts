@@ -222,13 +222,20 @@ t.test('colours, findings, completion and help', async (t) => {
     t.match(STATEMENTS.find(({ name }) => name === wanted)?.examples[0], wanted);
 });
 
-t.test("a service's text adds to the properties that it does not show, and says what it replaces", async (t) => {
+t.test("a service's text adds to the properties that it does not show, and replaces no other object", async (t) => {
   const { open, save, commit, stored, editors, author } = await setUp(t);
   const opened = await open('disk');
-  const edited = { ...opened, text: `${opened.text}property batch-limit=5\nprimitive web ocf:test:Other\n` };
+  const edited = { ...opened, text: `${opened.text}property batch-limit=5\n` };
+  const takeover = { ...edited, text: `${edited.text}primitive web ocf:test:Other\n` };
+  const problem = /^primitive web exists outside this text/;
+  t.match(await save(takeover), { kind: 'invalid', errors: [{ text: problem }] });
+  const marked = (await editors.marksOf(await author(), takeover)).findings.filter(
+    ({ severity }) => severity === 'error',
+  );
+  t.match(marked, [{ message: problem }]);
   const { findings } = await editors.marksOf(await author(), edited);
   t.notMatch(JSON.stringify(findings), /fenc|stonith/i);
-  t.same(await save(edited), { kind: 'saved', remarks: ['primitive:web existed outside the text, and is replaced'] });
+  t.same(await save(edited), { kind: 'saved', remarks: [] });
   await commit();
   t.match(stored(), /"stonith-enabled" value="false".*"batch-limit" value="5"/s);
 });

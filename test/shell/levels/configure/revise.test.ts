@@ -51,15 +51,24 @@ t.test('a rename may come with other changes, and fails with them', async (t) =>
   t.equal(bad.shown, (await staged(directory, ...CLONED)).shown);
 });
 
-t.test('an edit reports the dependent objects that it deletes', async (t) => {
+t.test('an edit needs force to change the objects that its text does not show, and then reports them', async (t) => {
   const directory = t.testdir();
-  const replaced = await staged(directory, ...CLONED, "filter 'sed s/db/new/\\;s/a=1/a=2/' db");
+  const edit = "filter 'sed s/db/new/\\;s/a=1/a=2/' db";
+  const refused = await staged(directory, ...CLONED, edit);
+  t.same([refused.ok, refused.shown], [false, (await staged(directory, ...CLONED)).shown]);
+  t.same(refused.said.match(/(?<=would also )\w+ \w+ \w+/g)?.sort(), [
+    'change tag t',
+    'delete clone c',
+    'delete order o',
+  ]);
+  const replaced = await staged(directory, ...CLONED, `--force ${edit}`);
   t.notMatch(replaced.said, 'renamed');
   t.match(replaced.said, 'hanging clone:c deleted');
   t.match(replaced.said, 'hanging order:o deleted');
   t.match(replaced.said, 'tag:t updated: its references to deleted objects were removed');
-  const grouped = await staged(directory, "filter 'cat; echo group g vip web' vip");
-  t.match(grouped.said, 'hanging colocation:web-with-vip deleted');
+  const grouping = "filter 'cat; echo group g vip web'";
+  const grouped = await staged(directory, `${grouping} vip`);
+  t.same([grouped.ok, grouped.shown], [true, (await staged(directory, grouping)).shown], 'as in the whole text');
   const remade = await staged(directory, ...GROUPED, 'tag t g', "filter 'sed s/group.g.a.b/group\\ h\\ a/\\;s/g$/h/'");
   t.match(remade.shown, 'tag t h');
   t.notMatch(remade.said, 'deleted', 'and nothing that stays');
@@ -87,4 +96,11 @@ t.test('a new option set does not push a shown one behind another', async (t) =>
   const before = ['rsc_defaults one: priority=1 migration-threshold=3', 'rsc_defaults two: migration-threshold=9'];
   const { shown } = await staged(t.testdir(), ...before, "filter 'echo rsc_defaults zero: priority=0; cat' one");
   t.same(shown.match(/(?<=^rsc_defaults )\w+/gm), ['zero', 'one', 'two']);
+});
+
+t.test('the XML of a member shows its container and the other members', async (t) => {
+  const edit = `filter "sed '/id=.b. /s/Dummy/Stateful/'" xml a`;
+  const { ok, shown } = await staged(t.testdir(), ...GROUPED, edit);
+  t.ok(ok);
+  t.match(shown, /primitive b \S*Stateful/);
 });
