@@ -41,6 +41,8 @@ export interface Conflict extends Versions<ConflictValue> {
   readonly attribute?: string;
   /** A new reference, by one side, to the element that the other side deleted or replaced. */
   readonly referrer?: Element;
+  /** Their version of the operation that my override replaces. */
+  readonly inherited?: Element;
 }
 
 /** One side of a conflict: a value, an element, or a list of members or permissions; undefined if absent. */

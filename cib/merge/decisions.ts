@@ -17,8 +17,9 @@ export type Resolver = (conflict: Conflict) => Side;
 /**
  * - `undo`: my side reverts an earlier change, so its author never saw theirs.
  * - `rollback`: an undo that cannot prompt. It guesses doubtful matches, and drops units whose dependencies are gone.
+ * - `replay`: my side was written with theirs in view, and is repeated without some earlier edit.
  */
-export type Purpose = 'merge' | 'undo' | 'rollback';
+export type Purpose = 'merge' | 'undo' | 'rollback' | 'replay';
 
 /** The order of a unit's children, as an aspect that can be decided. */
 export const ORDER = '#order';
@@ -29,7 +30,16 @@ export interface SetMember {
   readonly element: Element;
 }
 
-interface Details extends Pick<Conflict, 'attribute' | 'referrer'> {
+/** An option of my new override that follows their change of the inherited operation. */
+interface InheritedValue {
+  readonly unit: Unit;
+  readonly attribute: string;
+  readonly value: string | undefined;
+  /** It replaces a value that I have changed. */
+  readonly isDisputed: boolean;
+}
+
+interface Details extends Pick<Conflict, 'attribute' | 'referrer' | 'inherited'> {
   /** The value to report for each version; the unit's elements by default. */
   readonly sides?: Versions<ConflictValue>;
 }
@@ -57,6 +67,7 @@ export class Decisions {
   readonly repeated = new Map<Unit, Side>();
   /** Units whose members, references or access were repaired once. A second repair drops the offending parts. */
   readonly contested = new Set<Unit>();
+  readonly inherited: InheritedValue[] = [];
   /** Counts the decisions, so that a step can tell whether it made one. */
   revision = 0;
   private readonly presence = new Map<Unit, boolean>();

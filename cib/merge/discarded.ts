@@ -54,7 +54,10 @@ function lostChanges(decisions: Decisions, draft: MergedTree, unit: Unit, side: 
     return decisions.sideOf(unit, aspect) === other && !isSameAspect(decisions.alignment, unit, aspect, side, other);
   });
   const isOrderLost = decisions.chosenSide(unit, ORDER) === other && isReordered(unit, side, other);
-  const changes = lost.map((aspect) => changeText(unit, side, aspect));
+  const yielded = decisions.inherited.filter((each) => side === 'mine' && each.isDisputed && each.unit === unit);
+  const changes = [...lost, ...yielded.map(({ attribute }) => attribute)].map((aspect) =>
+    changeText(unit, side, aspect),
+  );
   return [...new Set(isOrderLost ? [...changes, 'reordered'] : changes)];
 }
 

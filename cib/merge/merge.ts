@@ -11,7 +11,7 @@ import { MergedTree } from './draft.js';
 import { checkContainers, checkReferences } from './integrity.js';
 import { propagateRenames } from './mentions.js';
 import { decideOverlaps } from './overlaps.js';
-import { decideOverrides, withOverriddenOperations } from './overrides.js';
+import { applyInherited, decideOverrides, withOverriddenOperations } from './overrides.js';
 import type { Rename, Renames } from './recorded.js';
 import { upgradedRenames, withCommonSchema } from './schemas.js';
 
@@ -63,6 +63,7 @@ export function mergeThreeWay(cibs: Versions<Element>, options: MergeOptions): M
   const discardedOf = (side: Side): Discarded[] =>
     decisions.revision === undisputed ? [] : discardedChanges(decisions, draft, side);
   const discarded = { mine: discardedOf('mine'), theirs: discardedOf('theirs') };
+  applyInherited(decisions, draft);
   propagateRenames(decisions, draft);
   finish?.(decisions, draft);
   draft.root.append(new Element('status'));

@@ -2,10 +2,13 @@
 import { groupBy } from '../order/lists.js';
 import { overrideKey, resourceView } from '../view/view.js';
 import { Element } from '../xml/element.js';
+import { type Alignment, eachVersion } from './alignment.js';
 import type { Versions } from './conflict.js';
 import type { Decisions } from './decisions.js';
+import type { MergedTree } from './draft.js';
+import { canonicalValue } from './equivalence.js';
 import { objectsIn } from './objects.js';
-import type { Unit, Version } from './unit.js';
+import { type Unit, VERSIONS, type Version } from './unit.js';
 
 const operationsOf = (resource: Element | undefined): Element[] => resource?.child('operations')?.elements('op') ?? [];
 
@@ -43,11 +46,11 @@ export function withOverriddenOperations(cibs: Versions<Element>): Versions<Elem
 }
 
 /**
- * My new override conflicts with their change of the operation that it replaces. A copy would revert that change, and
- * cannot be told from a hand-written override, which must not receive it.
+ * My new override starts as a copy of the operation that it replaces, and would hide their change of that operation.
+ * So it receives that change, value by value.
  */
 export function decideOverrides(decisions: Decisions): void {
-  // An undo restores an override that has existed.
+  // An undo restores an override that has existed, and a replay one that was written.
   if (decisions.purpose !== 'merge') return;
   const { alignment } = decisions;
   const templateOf = (resource: Unit, version: Version): Unit | undefined =>
@@ -82,11 +85,75 @@ function decideOverridesOf(decisions: Decisions, resource: Unit, source: Unit): 
       all[version].find((op) => all[other].every((each) => meaningOf(other, each) !== meaningOf(version, op)));
     const differs = (version: Version): boolean => !!(onlyIn(version, 'theirs') ?? onlyIn('theirs', version));
     if (!differs('base') || !differs('mine')) continue;
-    const changed = { base: onlyIn('base', 'theirs'), theirs: onlyIn('theirs', 'base') };
-    const shown = mine.find((op) => op.get('name') === (changed.base ?? changed.theirs)?.get('name')) ?? mine[0];
     const unitOf = (element: Element | undefined): Unit => alignment.unitOf('mine', element as Element) as Unit;
-    if (decisions.conflict('override', unitOf(shown), { sides: { ...changed, mine: shown } }) === 'mine') continue;
+    const copies = copiesIn(alignment, all);
+    if (copies) {
+      if (!mergeCopies(decisions, copies) || mine.length > copies.length) continue;
+    } else {
+      const changed = { base: onlyIn('base', 'theirs'), theirs: onlyIn('theirs', 'base') };
+      const shown = mine.find((op) => op.get('name') === (changed.base ?? changed.theirs)?.get('name')) ?? mine[0];
+      if (decisions.conflict('override', unitOf(shown), { sides: { ...changed, mine: shown } }) === 'mine') continue;
+    }
     const lists = resource.entries.filter((entry) => (entry.appearance.node as Element).name === 'operations');
     for (const unit of isShared ? lists : mine.map(unitOf)) decisions.take(unit, 'theirs');
+  }
+}
+
+const identityOf = (op: Element): string => `${overrideKey(op)} ${canonicalValue(op, 'interval', '0')}`;
+
+/** An operation's version in another list: the only one of its name and role, or that with its interval. */
+function counterpartOf(op: Element, own: readonly Element[], others: readonly Element[]): Element | undefined {
+  const isAlike = (each: Element): boolean => overrideKey(each) === overrideKey(op);
+  const alike = others.filter(isAlike);
+  const isOnly = alike.length === 1 && own.filter(isAlike).length === 1;
+  return isOnly ? alike[0] : alike.find((each) => identityOf(each) === identityOf(op));
+}
+
+const partsOf = (alignment: Alignment, version: Version, op: Element): string =>
+  JSON.stringify(op.elements().map((part) => alignment.canonicalReaders[version].meaning(part)));
+
+/** The versions of each inherited operation. Undefined unless each has all three, and they changed only its options. */
+function copiesIn(alignment: Alignment, all: Versions<readonly Element[]>): Versions<Element>[] | undefined {
+  const copies = all.base.flatMap((base) => {
+    const mine = counterpartOf(base, all.base, all.mine);
+    const theirs = counterpartOf(base, all.base, all.theirs);
+    return mine && theirs && partsOf(alignment, 'base', base) === partsOf(alignment, 'theirs', theirs)
+      ? { base, mine, theirs }
+      : [];
+  });
+  return copies.length === all.base.length && copies.length === all.theirs.length ? copies : undefined;
+}
+
+/** @returns whether the user has given up every value in which the overrides differed, so that they are not needed */
+function mergeCopies(decisions: Decisions, copies: readonly Versions<Element>[]): boolean {
+  const { alignment } = decisions;
+  let hasYielded = false;
+  let differs = copies.some(
+    ({ mine, theirs }) => partsOf(alignment, 'mine', mine) !== partsOf(alignment, 'theirs', theirs),
+  );
+  for (const copy of copies) {
+    const unit = alignment.unitOf('mine', copy.mine) as Unit;
+    const names = new Set(VERSIONS.flatMap((version) => copy[version].attributeNames()));
+    names.delete('id');
+    for (const attribute of names) {
+      const { base, mine, theirs } = eachVersion((version) => canonicalValue(copy[version], attribute));
+      if (mine === theirs) continue;
+      const sides = eachVersion((version) => copy[version].get(attribute));
+      const isDisputed = base !== mine && base !== theirs;
+      const details = { attribute, sides, inherited: copy.theirs };
+      if (isDisputed ? decisions.conflict('override', unit, details) === 'mine' : base === theirs) differs = true;
+      else decisions.inherited.push({ unit, attribute, value: sides.theirs, isDisputed });
+      hasYielded ||= isDisputed;
+    }
+  }
+  return hasYielded && !differs;
+}
+
+/** Gives my overrides the values that they take from their version of the inherited operations. */
+export function applyInherited({ inherited }: Decisions, draft: MergedTree): void {
+  for (const { unit, attribute, value } of inherited) {
+    const op = draft.element(unit);
+    if (value === undefined) op?.unset(attribute);
+    else op?.set(attribute, value);
   }
 }

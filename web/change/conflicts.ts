@@ -124,7 +124,7 @@ export async function continued(
   const versions: ContinuedVersion[] = [];
   for (const after of edited) {
     const count = yielded.size;
-    const next = await carried([shown, after], draft, questions.resolve, renames);
+    const next = await carried([shown, after], draft, questions.resolve, { inCluster: renames });
     const isRejected =
       yielded.size > count || (count > 0 && isSameConfiguration((versions.at(-1) ?? draft).cib, next.cib));
     versions.push({ ...next, isRejected, cib: withStatus(next.cib, draft.base.child('status')) });

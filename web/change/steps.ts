@@ -150,10 +150,9 @@ async function replayed(
   requester: Requester,
 ): Promise<DraftVersion | undefined> {
   try {
-    // A form's value copies the inherited operation, so it is set again. Any other override is meant as written.
+    // A form's value copies the inherited operation, so it follows that. Any other override is meant as written.
     const { origin } = step[1];
-    const isWritten = !(origin && 'scope' in origin);
-    return await carried(step, onto, (each) => (each.kind === 'override' && isWritten ? 'mine' : replaying(each)));
+    return await carried(step, onto, replaying, { purpose: origin && 'scope' in origin ? 'merge' : 'replay' });
   } catch (error) {
     if (!(error instanceof MergeConflict)) throw error;
     const cib = await rerun(onto.cib, step[1], error, requester).catch(ignoreCibError);

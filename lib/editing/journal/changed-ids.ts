@@ -12,9 +12,21 @@ export const changedIds = memoized((entry: JournalEntry): ReadonlySet<string> =>
 /** A superset of the ids and element names in a patchset's text, found without parsing it. */
 export const patchsetWords = (patch: string): ReadonlySet<string> => new Set(patch.split(/["'<>/[\]\s]|&\w+;/));
 
-function* idsIn({ patch }: JournalEntry): Iterable<string> {
+/** Whether a change has set or removed an attribute of an element, or has created or deleted that element. */
+export const changesAttribute = (entry: JournalEntry, id: string, attribute: string): boolean =>
+  [...idsIn(entry, attribute)].includes(id);
+
+/** @param attribute leaves out the elements that were only moved, or modified in other attributes */
+function* idsIn({ patch }: JournalEntry, attribute?: string): Iterable<string> {
   for (const change of readPatchset(parseXml(patch)).changes) {
     if (change.path.startsWith('/cib/status')) continue;
+    if (attribute !== undefined && change.operation === 'move') continue;
+    if (
+      attribute !== undefined &&
+      change.operation === 'modify' &&
+      change.attributes.every(({ name }) => name !== attribute)
+    )
+      continue;
     if (change.operation !== 'create') {
       const id = /\[@id='([^']*)'\][^/]*$/.exec(change.path)?.[1];
       if (id !== undefined) yield id;

@@ -7,7 +7,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
 import { configuredSecrets } from '../../command/crm-conf.js';
-import { changedIds } from '../journal/changed-ids.js';
+import { changedIds, changesAttribute } from '../journal/changed-ids.js';
 import { changesSince, revisionIn, revisionOf } from '../journal/past.js';
 import { enclosingObject, objectName } from '../objects/configured.js';
 import { kindOf } from '../objects/kinds.js';
@@ -55,7 +55,11 @@ export async function attributeConflicts(
   const journal = await changesSince(client, revisionIn(base));
   return conflicts.map((conflict) => {
     const ids = idsInvolved(conflict);
-    const entry = journal.findLast((change) => ids.some((id) => changedIds(change).has(id)));
+    const entries = journal.filter((change) => ids.some((id) => changedIds(change).has(id)));
+    const { attribute } = conflict;
+    const setsValue = (change: JournalEntry): boolean =>
+      attribute !== undefined && ids.some((id) => changesAttribute(change, id, attribute));
+    const entry = entries.findLast(setsValue) ?? entries.at(-1);
     return { conflict, author: entry && { ...authorOf(entry), ...(entry.comment && { comment: entry.comment }) } };
   });
 }
@@ -67,12 +71,12 @@ export function withAuthor(text: string, author: Author | undefined): string {
 }
 
 /** The ids under which the journal may have recorded the concurrent change in a conflict. */
-function idsInvolved({ id, attribute, base, theirs, owners, referrer }: Conflict): string[] {
+function idsInvolved({ id, attribute, base, theirs, owners, referrer, inherited }: Conflict): string[] {
   const idsIn = (side: ConflictValue): readonly (string | undefined)[] => {
     if (side === undefined || typeof side === 'string') return [];
     return 'kind' in side ? [...side.walk()].map((part) => part.id) : side;
   };
-  const ids = [id, ...idsIn(base), ...idsIn(theirs), ...idsIn(referrer)];
+  const ids = [id, inherited?.id, ...idsIn(base), ...idsIn(theirs), ...idsIn(referrer)];
   // A rename conflict carries the new local id, but the journal knows only the old id.
   if (typeof base === 'string' && base === owners.base?.id) ids.push(base);
   if (theirs === undefined && attribute === undefined)

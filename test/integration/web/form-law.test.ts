@@ -172,7 +172,7 @@ t.test("an edit never reverts a colleague's change of a template", async (t) => 
   };
   await fc.assert(
     fc.asyncProperty(editsOf(fields), editsOf(TEMPLATE_FIELDS), flows, async (mine, theirs, flow) => {
-      const isRival = mine.some(isMonitor) && theirs.some(isMonitor);
+      const isRival = mine.some((a) => theirs.some((b) => isMonitor(a) && isMonitor(b) && a.name === b.name));
       await shell(START);
       await commitInShell(isRival ? theirs : [...theirs, ...mine]);
       const wanted = JSON.stringify([!isRival, stored()]);
