@@ -3,7 +3,7 @@ import type { LiveClient } from '../lib/clients/cib/client.js';
 import { confirmTrial } from '../lib/clients/cib/trial.js';
 import { dismissNotices } from '../lib/editing/journal.js';
 import { ATTEMPT_ROUTE, remembered } from './attempts.js';
-import { type Approval, applyChange, commandsOf, type Planner, plan, stage } from './change/plan.js';
+import { type Approval, appliedCommands, applyChange, type Planner, plan, stage } from './change/plan.js';
 import { type ChangeRequest, type Choices, isChangeRequest, isRevision } from './change/request.js';
 import { discardShadow, UserShadow } from './change/shadow.js';
 import { EDITOR_ROUTES } from './editor/routes.js';
@@ -33,6 +33,7 @@ import { hostsKnownTo } from './via.js';
 /** A route that takes a change request. */
 const changeRoute = (
   use: (client: LiveClient, request: ChangeRequest, approval: Approval, context: RouteContext) => Promise<unknown>,
+  { writes = false } = {},
 ): Route => ({
   method: 'POST',
   async run(context) {
@@ -46,9 +47,9 @@ const changeRoute = (
       ...(Array.isArray(override) && { override }),
       ...(typeof comment === 'string' && { comment: comment.trim() }),
     };
-    // The commands are recorded in the history.
-    const command = commandsOf(request, context.as).join('; ');
-    return respond(context, command, (client) => use(client, request, approval, context), { request });
+    const connect = (): Promise<LiveClient> => context.access.cib(context.as, 'web page');
+    const commands = writes ? await appliedCommands(request, approval, plannerOf(context), connect) : ['web page'];
+    return respond(context, commands.join('; '), (client) => use(client, request, approval, context), { request });
   },
 });
 
@@ -177,6 +178,8 @@ export const ROUTES: Readonly<Record<string, Route>> = {
     return progress;
   }),
   apply: remembered(
-    changeRoute((client, request, approval, context) => applyChange(client, request, approval, plannerOf(context))),
+    changeRoute((client, request, approval, context) => applyChange(client, request, approval, plannerOf(context)), {
+      writes: true,
+    }),
   ),
 };

@@ -1,6 +1,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { withinAll } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
+import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { unpack } from '../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { Element } from '../../cib/xml/element.js';
@@ -13,7 +14,11 @@ export const currentState = async (client: CibClient, now: Date): Promise<{ cib:
   stateIn(await queryCib(client), client, now);
 
 /** @param cib was read from the client */
-export async function stateIn(cib: Element, client: CibClient, now: Date): Promise<{ cib: Element; cluster: Cluster }> {
+export async function stateIn(
+  cib: Element,
+  client: CibClient,
+  now: Date,
+): Promise<{ cib: Element; cluster: PresentCluster }> {
   if (client.backend === 'live') requireVisibleRoot(cib);
   const { root } = await upgradeConfigured(cib);
   return { cib, cluster: unpack(root, { now: now.getTime(), noCounts: true }) };

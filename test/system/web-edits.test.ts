@@ -32,7 +32,7 @@ t.test('edits', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) =>
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   await page.goto(/http:\S+/.exec((await lab('page')).output)?.[0] ?? '');
-  const { dialog, panel, bar, field, press, stage, go, settings } = controlsOf(page);
+  const { dialog, panel, bar, field, press, preview, stage, go, settings } = controlsOf(page);
   const photograph = async (name: string): Promise<void> => {
     const directory = process.env['SCREENSHOTS'];
     if (directory) await page.screenshot({ path: join(directory, `edits-${name}.png`) });
@@ -98,6 +98,61 @@ t.test('edits', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) =>
     await button(bar, 'Keep mine').click();
     await commit();
     t.match(await shown('backup'), /(?=.*timeout=60s)(?=.*on-fail=block)/s);
+  });
+
+  await t.test("a colleague's change of the template's operation conflicts in one value, by its author", async (t) => {
+    await must('crm configure rsc_template base ocf:metronome:Dummy op monitor interval=15s timeout=30s');
+    await must('crm configure primitive heir @base');
+    await monitorOf('heir');
+    await enter('timeout', '60s');
+    await press('Add to draft');
+    await must('crm configure set base.monitor.timeout 90s; crm configure set base.monitor.on-fail block');
+    await page.reload();
+    await bar.getByText(/timeout: was 30s, mine is 60s, theirs is 90s/).waitFor();
+    t.match(await bar.innerText(), 'set base.monitor.timeout 90s');
+    await photograph('inherited');
+    await button(bar, 'Keep mine').click();
+    await commit();
+    t.match(await shown('heir'), /(?=.*timeout=60s)(?=.*on-fail=block)/s);
+  });
+
+  await t.test('a typed value outlasts a second monitor, and History omits one that was given up', async (t) => {
+    await monitorOf('heir');
+    await field('timeout').fill('70s ');
+    await field('on-fail').fill('restart');
+    await must(
+      'pcs resource op add heir monitor interval=99s --force; crm configure set heir.monitor.15s.on-fail stop',
+    );
+    await panel.locator('summary', { hasText: 'on-fail=stop' }).waitFor();
+    await field('timeout').press('Enter');
+    await button(dialog, "Take the cluster's").click();
+    await press('Apply');
+    await go('#/history');
+    t.equal(await page.locator('.history > li code').first().innerText(), 'crm configure set heir.monitor.timeout 70s');
+  });
+
+  await t.test('a form names the values under a rule, and a carriage return does not block the editor', async (t) => {
+    await must('crm configure primitive dos ocf:metronome:Dummy meta rule date gt 2020-01-01 priority=3');
+    await must(`crm_resource -r dos -p fake -v "$(printf 'value\\r')" --force`);
+    await settings('dos');
+    await panel.getByText('Set by a rule: priority').scrollIntoViewIfNeeded();
+    await photograph('rule');
+    await edit('dos', { 3: '4' });
+    await photograph('return');
+    await button(page, 'Save and review').click();
+    await press('Commit');
+    t.match(await shown('dos'), 'priority=4');
+    t.match(await must('cibadmin -Q -o resources'), /value&#(13|x0?D);/i);
+  });
+
+  await t.test('a cleanup names the failures that it clears', async (t) => {
+    await must('crm_resource --wait; crm_resource --fail -r queue -N "$(crm_resource -W -Q -r queue)"');
+    await page.getByRole('link', { name: 'Status' }).first().click();
+    await must(`timeout 60 sh -c 'until crm_mon -1 | grep -q Failed; do sleep 0.1; done'; crm_resource --wait`);
+    await preview('resource cleanup queue');
+    t.match(await dialog.getByRole('region', { name: 'Failures to clear' }).innerText(), /of queue on node\d/);
+    await photograph('cleanup');
+    await press('Apply');
   });
 
   await t.test('a password field is empty, and a form keeps its input', async (t) => {

@@ -1,9 +1,10 @@
 /** The actions on the cluster that leave its configuration as it was. A transaction plans and commits each, except a fencing. */
+import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError } from '../../cib/result/error.js';
 import { sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
-import { type LiveClient, runsPacemaker } from '../../lib/clients/cib/client.js';
+import { type ErasedHistory, type LiveClient, runsPacemaker } from '../../lib/clients/cib/client.js';
 import { queryCib, requireVisibleRoot } from '../../lib/clients/cib/find.js';
 import { dryRunning } from '../../lib/clients/cib/forced.js';
 import {
@@ -23,11 +24,11 @@ import {
   nodeNamedIn,
   type Operation,
   resourceNamed,
-  type State,
   TemporaryConstraints,
 } from '../../lib/editing/operations.js';
 import { changeBy, errorOf, Transaction } from '../../lib/editing/transaction.js';
 import { activeNodes, type Goal, stateIn, unmanagedPart } from '../../lib/waiting/waiting.js';
+import { failureViews } from '../view/failures.js';
 import { wordsOf } from './commands.js';
 import { endedRelocations, finishMove, startMove } from './moves.js';
 import { type ChangeRequest, isName, type OperationName, type OperationRequest } from './request.js';
@@ -39,8 +40,11 @@ const ALL = '';
 /** As in `pcs stonith fence`. */
 const FENCING_TIMEOUT_MS = 120_000;
 
+type State = Awaited<ReturnType<typeof stateIn>>;
+
 type Prepared = Awaited<ReturnType<Operation>> & {
   readonly notes?: readonly string[];
+  readonly clears?: readonly string[];
   readonly goals?: readonly Goal[];
   /** The commit is temporary. This runs after it, and returns further problems. */
   finish?(temporary: TemporaryConstraints): Promise<readonly string[]>;
@@ -59,7 +63,13 @@ const OPERATIONS: Readonly<Record<Exclude<OperationName, 'fence'>, Prepare>> = {
       force: false,
       failures: {},
     };
-    return cleanup(state, wanted, { backend, daemons: localDaemons(process.env, 'pcsd'), shadow: undefined }, []);
+    const edits = cleanup(
+      state,
+      wanted,
+      { backend, daemons: localDaemons(process.env, 'pcsd'), shadow: undefined },
+      [],
+    );
+    return { ...edits, clears: failuresIn(state, edits.erased ?? []) };
   },
   async move(state, { subject: id, node }, client, requester) {
     requireManaged(state.cluster, id);
@@ -86,6 +96,15 @@ const OPERATIONS: Readonly<Record<Exclude<OperationName, 'fence'>, Prepare>> = {
   },
 };
 
+/** The failed operations in the histories that a cleanup erases. */
+function failuresIn({ cluster }: State, erased: readonly ErasedHistory[]): string[] {
+  const names = new Map(cluster.nodes.map(({ id, name }) => [id, name]));
+  const places = new Set(erased.map(({ node, resource }) => `${withoutInstance(resource)} ${names.get(node)}`));
+  return failureViews(cluster, (reason) => reason)
+    .filter(({ resource, node }) => places.has(`${withoutInstance(resource)} ${node}`))
+    .map(({ task, resource, node, result }) => `${task} of ${withoutInstance(resource)} on ${node}: ${result}`);
+}
+
 function requireManaged(cluster: Cluster, id: string): void {
   resourceNamed(cluster, id, 'basename');
   const part = unmanagedPart(cluster, id);
@@ -94,9 +113,11 @@ function requireManaged(cluster: Cluster, id: string): void {
   throw new CibError('EAGAIN', `The cluster does not stop or start ${id} now: ${reason}.`);
 }
 
-async function fence(target: string): Promise<void> {
+const actionOf = ({ isOff }: OperationRequest): 'off' | 'reboot' => (isOff ? 'off' : 'reboot');
+
+async function fence(target: string, action: 'off' | 'reboot'): Promise<void> {
   const { state, status, reason } = await withClient(localDaemons(process.env, 'pcs').fencer(), (fencer) =>
-    fencer.fence({ target, action: 'reboot', timeout: FENCING_TIMEOUT_MS }),
+    fencer.fence({ target, action, timeout: FENCING_TIMEOUT_MS }),
   );
   if (state !== 'success') throw new CibError('EINVAL', `unable to fence '${target}': ${reason ?? status}`);
 }
@@ -122,30 +143,24 @@ export async function planOfOperation(
   client: LiveClient,
   request: OperationRequest,
   requester: Requester,
-): Promise<{ impact: Impact | undefined; id?: string | undefined; notes: readonly string[] }> {
+): Promise<{ impact: Impact | undefined; id?: string | undefined } & Pick<Prepared, 'notes' | 'clears'>> {
   const { name } = request;
   if (name === 'fence') {
     const context = { env: process.env, now: () => new Date(requester.now()), cib: async () => client };
     const { impact } = await planOnNodes(context, {
-      kind: 'reboot',
+      kind: actionOf(request),
       nodes: [await targetOf(client, request, requester)],
     });
-    return { impact, notes: [] };
+    return { impact };
   }
-  let notes: readonly string[] = [];
+  let prepared: Prepared | undefined;
   const change = await changeBy(client, async (cib) => {
-    const prepared = await OPERATIONS[name](
-      await checkedState(client, cib, request, requester),
-      request,
-      client,
-      requester,
-    );
-    notes = prepared.notes ?? [];
+    prepared = await OPERATIONS[name](await checkedState(client, cib, request, requester), request, client, requester);
     return prepared;
   });
   const { impact, id, refusal } = await new Transaction(client, change, operationSettings(requester)).plan();
   if (refusal) throw errorOf(refusal);
-  return { impact, id, notes };
+  return { impact, id, notes: prepared?.notes ?? [], clears: prepared?.clears ?? [] };
 }
 
 /** @throws PlanRefused with nothing changed */
@@ -157,7 +172,7 @@ export async function commitOperation(
 ): Promise<Pick<Prepared, 'problems' | 'goals'>> {
   const { name } = request;
   if (name === 'fence') {
-    await fence(await targetOf(client, request, requester));
+    await fence(await targetOf(client, request, requester), actionOf(request));
     return {};
   }
   const temporary = new TemporaryConstraints(client, waiterOf(requester));
@@ -176,8 +191,9 @@ export async function commitOperation(
 }
 
 /** The arguments of `pcs` that do the same. */
-export function pcsWordsOf({ name, subject, node }: OperationRequest): string[] {
+export function pcsWordsOf({ name, subject, node, isOff }: OperationRequest): string[] {
   const words = [name === 'fence' ? 'stonith' : 'resource', name, ...(subject === ALL ? [] : [subject])];
+  if (isOff && name === 'fence') return [...words, '--off'];
   if (node !== undefined && name === 'cleanup') return [...words, `node=${node}`];
   return node !== undefined && name === 'move' ? [...words, node] : words;
 }
@@ -186,6 +202,8 @@ export function pcsWordsOf({ name, subject, node }: OperationRequest): string[] 
 export function withOperations(request: ChangeRequest): ChangeRequest {
   if (!('lines' in request) || request.lines.length !== 1 || request.values) return request;
   const [noun, verb, ...rest] = wordsOf(request.lines[0] ?? '');
+  if (`${noun} ${verb}` === 'stonith fence' && rest.length === 2 && rest[1] === '--off' && isName(rest[0]))
+    return { kind: 'operation', name: 'fence', subject: rest[0], isOff: true };
   if (!rest.every(isName)) return request;
   const operation = (name: OperationName, subject = ALL, node?: string): ChangeRequest => ({
     kind: 'operation',

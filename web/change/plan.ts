@@ -1,9 +1,10 @@
 /** Previews a change under a user's ACLs, and applies it if its plan is still the previewed one. */
 
 import { maskedValue } from '../../cib/options/secrets.js';
-import { CibError } from '../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
+import { withClient } from '../../lib/clients/with-client.js';
 import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import { impactWarnings, sectionsOf, withStatus } from '../../lib/editing/impact.js';
 import { readJournal, revisionOf, undoEdits } from '../../lib/editing/journal.js';
@@ -64,6 +65,19 @@ export function commandsOf(request: ChangeRequest, user?: string): string[] {
   if (request.kind === 'operation') return [shellLine(['pcs', ...pcsWordsOf(request)])];
   if (isEmptyEdit(request)) return [shellLine(['crm', 'cib', 'commit', shadowNameOf(user)])];
   return [request.lines, ...(request.values ?? [])].flatMap(commandsFor);
+}
+
+/** For the history: the commands of an approved request, without those that the user has given up in a conflict. */
+export async function appliedCommands(
+  request: ChangeRequest,
+  { digest }: Approval,
+  planner: Planner,
+  connect: () => Promise<LiveClient>,
+): Promise<readonly string[]> {
+  const all = commandsOf(request, planner.user);
+  if (!('lines' in request) || !Object.values(request.choices ?? {}).includes('theirs')) return all;
+  const replanned = () => withClient(connect(), (client) => draftOf(client, request, planner)).catch(ignoreCibError);
+  return planner.previews.commandsOf(digest, all) ?? (await replanned())?.commands ?? all;
 }
 
 const commandsFor = (origin: DraftVersion['origin'] = []): string[] =>
@@ -201,13 +215,14 @@ async function planDraft(client: LiveClient, draft: PreviewedEdits, planner: Pla
 }
 
 async function planOperation(client: LiveClient, request: OperationRequest, requester: Requester): Promise<PlanView> {
-  const { impact, id, notes } = await planOfOperation(client, request, requester);
+  const { impact, id, notes = [], clears = [] } = await planOfOperation(client, request, requester);
   return {
     ...EMPTY_PLAN,
     commands: commandsOf(request),
     ...impact,
     sections: impact ? sectionsOf(impact) : [],
     isOperation: true,
+    ...(clears.length > 0 && { clears }),
     remarks: request.name === 'move' ? ['A location constraint makes the move, and is then removed.'] : [],
     warnings: [...notes, ...(impact ? impactWarnings(impact) : [])],
     plan_id: id,
@@ -256,12 +271,35 @@ const unedited = (base: Element): Edits => ({ base, cib: base });
 async function runEdit(
   client: LiveClient,
   present: Edits,
-  { kind, lines, values = [], version, choices }: EditRequest,
+  request: EditRequest,
   requester: Requester,
-): Promise<{ versions: ContinuedVersion[]; remarks: string[] }> {
+): Promise<EditResult> {
+  const { kind, version } = request;
   const found = version === undefined ? present : await shownVersions.find(client, requester.user, version);
-  const shown = kind === 'draft' ? found : unedited(found.base);
-  const start = found === present ? shown.cib : withStatus(shown.cib, present.base.child('status'));
+  const runOn = (shown: Edits): Promise<EditResult> => editShown(client, shown, present, request, requester);
+  if (kind === 'draft' || found.cib === found.base) return runOn(found);
+  // The user leaves an open draft aside.
+  if ((await UserShadow.open(client, requester.user)).staged) return runOn(unedited(found.base));
+  // The draft that was shown has since been committed, or else discarded.
+  return runOn(found).catch(async (error: unknown) => {
+    const result = error instanceof NeedsChoices && (await runOn(unedited(found.base)).catch(ignoreCibError));
+    return result || Promise.reject(error);
+  });
+}
+
+interface EditResult {
+  readonly versions: ContinuedVersion[];
+  readonly remarks: string[];
+}
+
+async function editShown(
+  client: LiveClient,
+  shown: Edits,
+  present: Edits,
+  { lines, values = [], choices }: EditRequest,
+  requester: Requester,
+): Promise<EditResult> {
+  const start = shown === present ? shown.cib : withStatus(shown.cib, present.base.child('status'));
   let { cib, remarks } = await editedBy(lines, start, requester.now);
   const edited: DraftVersion[] = lines.length > 0 ? [{ cib, renames: shown.renames, origin: lines }] : [];
   for (const value of values) {

@@ -32,6 +32,12 @@ export class Previews {
     if (this.drafts.size > MAX_PREVIEWS && oldest !== undefined) this.drafts.delete(oldest);
   }
 
+  /** The commands that a preview has listed, if it was for the requested ones. */
+  commandsOf(digest: string, requested: readonly string[]): readonly string[] | undefined {
+    const kept = this.drafts.get(digest);
+    return JSON.stringify(kept?.requested) === JSON.stringify(requested) ? kept?.commands : undefined;
+  }
+
   /** Removes and returns a preview, so that it is applied only once. */
   take(digest: string): PreviewedEdits | undefined {
     const kept = this.drafts.get(digest);

@@ -15,8 +15,9 @@ export interface ValueEdit {
   readonly value?: string | undefined;
 }
 
+/** A property needs no prefix, which a resource named `property` would claim. */
 export const pathOfValue = ({ object, scope, name }: ValueEdit): string =>
-  [object, scope, name].filter(Boolean).join('.');
+  scope === '' && !name.includes('.') ? name : [object, scope, name].filter(Boolean).join('.');
 
 export interface DraftConflict {
   /** It changes with the values in conflict, so a choice does not cover a later change. */
@@ -59,6 +60,8 @@ export type ChangeRequest =
       readonly name: OperationName;
       readonly subject: string;
       readonly node?: string | undefined;
+      /** A fencing powers the node off, instead of rebooting it. */
+      readonly isOff?: boolean | undefined;
     };
 
 export type EditRequest = Extract<ChangeRequest, Edit>;
@@ -88,6 +91,8 @@ export interface PlanView extends Impact {
   readonly sections: readonly PlanSection[];
   /** It leaves the configuration as it was, so it cannot be part of a draft. */
   readonly isOperation?: boolean;
+  /** The failed operations that a cleanup clears. */
+  readonly clears?: readonly string[];
   /** After a problem: a command that may do instead. */
   readonly alternative?: { readonly label: string; readonly lines: readonly string[] };
   /** After a problem: the conflicts that need a choice. */

@@ -4,6 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { settingsOf } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import { restoreSecrets } from '../../lib/editing/edits.js';
+import { enclosingObject } from '../../lib/editing/objects.js';
 import { Workspace } from '../../lib/editing/workspace.js';
 import { stage } from '../../shell/levels/configure/paths/stage.js';
 import { pathOfValue, type ValueEdit } from './request.js';
@@ -20,7 +21,15 @@ function unmasked(workspace: Workspace, { object, scope, name }: ValueEdit, valu
   if (masks.length === 0) return value;
   const pair = new Element('nvpair', { name, value });
   const kind = scope === 'meta' ? 'meta_attributes' : 'instance_attributes';
-  const resource = new Element('primitive', { id: object }, [new Element(kind, {}, [pair])]);
+  const element = workspace.findResource(object)?.element;
+  // The form shows an inherited value like an own one.
+  const shown =
+    element &&
+    settingsOf(element, kind)
+      .definitions(name)
+      .find(({ rule }) => !rule);
+  const id = (shown && enclosingObject(shown.pair)?.id) ?? object;
+  const resource = new Element('primitive', { id }, [new Element(kind, {}, [pair])]);
   restoreSecrets(workspace, resource);
   return new Map(settingsOf(resource, kind).values()).get(name) ?? value;
 }

@@ -10,6 +10,7 @@ import { Levels } from './levels.js';
 import { useMay } from './rights.js';
 import { FENCE_DEVICE, linkTo } from './route.js';
 import { conditionOf } from './row.js';
+import { timeText } from './time.js';
 
 /** Constraints and tickets. */
 export function Constraints({ view }: { readonly view: ClusterView }) {
@@ -96,10 +97,11 @@ export function Fencing({ view }: { readonly view: ClusterView }) {
       <Levels view={view} devices={devices.map(({ id }) => id)} />
       <Card title="Fencing history">
         <ul class="cards">
-          {fencing.map(({ id, state, text, settled }) => (
+          {fencing.map(({ id, state, text, time, settled }) => (
             <li key={id}>
               <span class={`condition kind ${settled ? 'off' : LEVELS[state]}`}>{STATES[state]}</span>
               <div>{text}</div>
+              {time !== undefined && <span class="soft">{timeText(time)}</span>}
             </li>
           ))}
         </ul>

@@ -14,7 +14,8 @@ const downtimesIn = (cells: readonly Takeover[]): Downtime[] =>
 /** A row for each service, and a column for each node that may fail. A cell that is pointed at is explained below. */
 export function Matrix({ matrix: { nodes, rows } }: { readonly matrix: TakeoverMatrix }) {
   const [detail, setDetail] = useState('');
-  const longest = downtimesIn(rows.flatMap(({ cells }) => cells)).reduce((max, each) => Math.max(max, each.seconds), 1);
+  const downtimes = downtimesIn(rows.flatMap(({ cells }) => cells));
+  const longest = downtimes.reduce((max, each) => Math.max(max, each.seconds), 1);
   return (
     <Card title="Predicted downtime" note="of each service, if one node fails">
       {rows.length === 0 ? (
@@ -58,6 +59,9 @@ export function Matrix({ matrix: { nodes, rows } }: { readonly matrix: TakeoverM
                 {phase}
               </span>
             ))}
+            {downtimes.some(({ unrecorded }) => unrecorded.length > 0) && (
+              <p>“≥” and “interrupted”: the time of some steps is not on record. A cell's details name them.</p>
+            )}
           </footer>
         </>
       )}

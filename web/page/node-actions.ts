@@ -7,7 +7,7 @@ import { useMay } from './rights.js';
 import { NodeControl } from './stop.js';
 
 /** What the user may do to a node: first the everyday actions, then the disruptive ones. */
-export function useNodeActions({ id, kind, state, standby, maintenance }: NodeView): MenuGroups {
+export function useNodeActions({ id, kind, state, standby, maintenance, isFencedOff }: NodeView): MenuGroups {
   const run = useCommands();
   const propose = useContext(Changes);
   const stop = useContext(NodeControl);
@@ -32,7 +32,7 @@ export function useNodeActions({ id, kind, state, standby, maintenance }: NodeVi
         label: 'Fence',
         icon: Zap,
         isDangerous: true,
-        run: () => propose({ kind: 'operation', name: 'fence', subject: id }),
+        run: () => propose({ kind: 'operation', name: 'fence', subject: id, isOff: isFencedOff }),
       },
     ],
   ];

@@ -1,7 +1,7 @@
-import { useContext } from 'preact/hooks';
+import { useContext, useRef } from 'preact/hooks';
 import type { Option } from '../../cib/options/option.js';
 import type { ValueEdit } from '../change/request.js';
-import type { Configured } from '../queries/configured.js';
+import type { Configured, ConfiguredOperation } from '../queries/configured.js';
 import { Changes } from './change.js';
 import { PairForm } from './pair-form.js';
 import { useMay } from './rights.js';
@@ -31,9 +31,25 @@ function additionIn(form: FormData, object: string): ValueEdit {
   return { object, scope, ...(timeout ? { name: 'timeout', value: timeout } : { name: 'interval', value: interval }) };
 }
 
+/**
+ * A key for each operation's form, so that it keeps what was typed. The scope changes when a second monitor is added,
+ * and the id when an inherited operation is overridden.
+ */
+function useKeys(operations: readonly ConfiguredOperation[]): number[] {
+  const state = useRef({ count: 0, known: [] as { id: string; scope: string; key: number }[] }).current;
+  const { known } = state;
+  const gone = known.filter(({ id }) => operations.every((each) => each.id !== id));
+  state.known = operations.map(({ id, scope }) => {
+    const earlier = known.find((each) => each.id === id) ?? gone.find((each) => each.scope === scope);
+    return { id, scope, key: earlier?.key ?? state.count++ };
+  });
+  return state.known.map(({ key }) => key);
+}
+
 export function Operations({ resource, found: { operations, version } }: Props) {
   const propose = useContext(Changes);
   const isReadOnly = !useMay()('operations', resource);
+  const keys = useKeys(operations);
   const edit = (value: ValueEdit): void => propose({ kind: 'commands', lines: [], values: [value], version });
   const add = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -44,8 +60,8 @@ export function Operations({ resource, found: { operations, version } }: Props) 
   return (
     <section aria-label="Operations">
       <h3>Operations</h3>
-      {operations.map(({ name, options, scope, owner }) => (
-        <details key={scope}>
+      {operations.map(({ name, options, scope, owner }, at) => (
+        <details key={keys[at]}>
           <summary>
             <b>{name}</b>{' '}
             {Object.entries(options)

@@ -117,6 +117,8 @@ const STORED_SECRET_FIELD = { defaultValue: '', placeholder: 'set, and hidden' }
 /** Marks a password that is set. Its field is empty until a new one is typed, so that no mask can be edited. */
 const KEPT_PREFIX = 'kept.';
 const REMOVED_PREFIX = 'removed.';
+/** Marks a field whose spaces count. */
+const VERBATIM_PREFIX = 'verbatim.';
 
 const SecretRemoval = ({ name }: { readonly name: string }) => (
   <label class="check">
@@ -146,12 +148,13 @@ function Field({ parameter, value, isReadOnly }: FieldProps) {
           </datalist>
         )}
       </label>
+      {isSecret && <input type="hidden" name={VERBATIM_PREFIX + name} />}
       {isStoredSecret && !isReadOnly && <SecretRemoval name={name} />}
     </>
   );
 }
 
-/** The changed parameters. An empty value removes one. */
+/** The changed parameters. An empty value removes one. Only a password keeps the spaces around it. */
 export const changedParameters = (form: FormData, before: Readonly<Record<string, string>>): [string, string][] =>
   [...form].flatMap(([field, value]): [string, string][] => {
     if (!field.startsWith(FIELD_PREFIX)) return [];
@@ -159,5 +162,6 @@ export const changedParameters = (form: FormData, before: Readonly<Record<string
     if (value === '' && form.has(REMOVED_PREFIX + name)) return [[name, '']];
     // An input field drops line breaks.
     const shown = form.has(KEPT_PREFIX + name) ? '' : (before[name] ?? '').replace(/[\r\n]/g, '');
-    return value === shown ? [] : [[name, String(value)]];
+    const typed = form.has(VERBATIM_PREFIX + name) ? String(value) : String(value).trim();
+    return value === shown || typed === shown ? [] : [[name, typed]];
   });

@@ -13,6 +13,16 @@ export function PlanText({ plan }: { readonly plan: PlanView }) {
       <Notes level="critical" label="Error" texts={errors} />
       {remarks.length > 0 && <pre class="remarks">{remarks.join('\n')}</pre>}
       {down.length === 0 && <Notes level="warning" label="Warning" texts={warnings} />}
+      {plan.clears && (
+        <section aria-label="Failures to clear">
+          <h3>Failures to clear</h3>
+          <ul class="cleared">
+            {plan.clears.map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ul>
+        </section>
+      )}
       {sections.map((section) => (
         <Actions key={section.heading} section={section} />
       ))}

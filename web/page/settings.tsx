@@ -28,6 +28,7 @@ export function Settings({ resource, kind, revision }: Props) {
       {found.agent && found.operations && <Operations resource={resource} found={found} />}
       <section aria-label={title}>
         <h3>{title}</h3>
+        <UnderRules names={found.conditional?.meta} />
         <PairForm
           known={metaOptionsOf(kind)}
           values={found.meta}
@@ -41,12 +42,20 @@ export function Settings({ resource, kind, revision }: Props) {
   );
 }
 
+const UnderRules = ({ names = [] }: { readonly names: readonly string[] | undefined }) =>
+  names.length === 0 ? null : (
+    <p class="soft">
+      Set by a rule: <b>{names.join(', ')}</b>. The fields have only the values without a rule; for the others, use
+      “Edit as text”.
+    </p>
+  );
+
 interface ParametersProps {
   readonly resource: string;
   readonly found: Configured;
 }
 
-function Parameters({ resource, found: { agent: name, parameters: values, version } }: ParametersProps) {
+function Parameters({ resource, found: { agent: name, parameters: values, conditional, version } }: ParametersProps) {
   const may = useMay();
   const agent = useAgent(name ?? '');
   if (name === undefined ? Object.keys(values).length === 0 : agent === undefined) return null;
@@ -54,6 +63,7 @@ function Parameters({ resource, found: { agent: name, parameters: values, versio
   return (
     <section aria-label={`Parameters of ${resource}`}>
       <h3>Parameters</h3>
+      <UnderRules names={conditional?.parameters} />
       {typeof agent === 'string' && <p class="problem">{agent}</p>}
       <ValueForm
         object={resource}

@@ -20,6 +20,8 @@ export interface Configured {
   readonly agent?: string;
   readonly parameters: Values;
   readonly meta: Values;
+  /** The names that get a value from a rule, which only the text can edit. */
+  readonly conditional: Readonly<Record<'parameters' | 'meta', readonly string[]>>;
   readonly operations: readonly ConfiguredOperation[];
 }
 
@@ -84,11 +86,15 @@ export async function configured(client: CibClient, id: string, user?: string): 
   const { agent, operations } = resourceView(found);
   const elements = operations.map(({ element }) => element);
   const valuesOf = (kind: SetKind): Values => masked(settingsOf(found, kind).values());
+  const underRules = (kind: SetKind): string[] => [
+    ...new Set(settingsOf(found, kind).reachable.flatMap(({ name, rule }) => (rule ? name : []))),
+  ];
   return {
     version: shownVersions.keep(user, draft),
     ...(agent && { agent: agentText(agent) }),
     parameters: valuesOf('instance_attributes'),
     meta: valuesOf('meta_attributes'),
+    conditional: { parameters: underRules('instance_attributes'), meta: underRules('meta_attributes') },
     operations: elements.map((op) => operationOf(op, elements, found)),
   };
 }

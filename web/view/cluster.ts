@@ -72,6 +72,7 @@ export function viewOf(
       .map((node) => ({
         ...nodeView(cluster, node, secret),
         ...(node.kind !== 'guest' && { fenceDevices: devicesFor(node) }),
+        ...(cluster.options.fencingAction === 'off' && { isFencedOff: true }),
       }))
       .sort((a, b) => a.id.localeCompare(b.id, 'en', NUMERIC)),
     services: serviceViews({ cluster, scheduled, failures, hide }),
@@ -208,14 +209,16 @@ function stateOf(node: Node): NodeState {
 }
 
 function fencingView(action: FencingAction, history: readonly FencingAction[]): FencingView {
-  const { id, target, state, completedAt } = action;
+  // The page shows the time in the reader's zone.
+  const { completedAt, ...timeless } = action;
+  const { id, target, state } = action;
   const later = state === 'failed' ? laterSuccess(action, history) : undefined;
   return {
     id,
     target,
     action: action.action,
     state,
-    text: fencingText(action, { full: true, detailed: false }, later),
+    text: fencingText(timeless, { full: true, detailed: false }, later),
     ...(completedAt !== undefined && { time: completedAt }),
     settled: later !== undefined,
   };

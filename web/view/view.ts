@@ -103,6 +103,8 @@ export interface NodeView extends Entry {
   readonly utilization: readonly Pair[];
   /** Absent for a guest node. */
   readonly fenceDevices?: readonly string[];
+  /** By `fencing-action`, a fencing leaves it powered off. */
+  readonly isFencedOff?: boolean;
 }
 
 /** A row of `crm get services`. */

@@ -70,6 +70,7 @@ const CASES: readonly (readonly [line: string, effects: readonly string[], probl
   ['resource refresh', [], /not available in the web UI/],
   ['resource cleanup g --force', [], /not available in the web UI/],
   ['stonith fence n2', ['Fence (reboot) n2', 'Start power']],
+  ['stonith fence n2 --off', ['Fence (off) n2', 'Start power']],
   ['resource cleanup', []],
   ['status resources', []],
   ['resource disable g -f /etc/passwd', [], /not available in the web UI/],

@@ -48,9 +48,9 @@ for (const [theirs, mine, kept] of [
   ['own.x 3', { lines: ['resource update own x=2 --force'] }, []],
   ['own.x 3', { lines: ['resource update own x=2 y=2 --force'] }, []],
   [
-    'base.monitor.interval 17s',
+    'base.monitor.timeout 50s',
     { values: [PRIORITY, TIMEOUT, edit('heir.monitor.on-fail', 'block')] },
-    ['crm configure set own.meta.priority 2'],
+    ['crm configure set own.meta.priority 2', 'crm configure set heir.monitor.on-fail block'],
   ],
 ] as const)
   t.test(`a preview omits the commands that would overwrite ${theirs}`, async (t) => {
@@ -128,4 +128,52 @@ t.test('emptying an inherited value is refused with advice that fits a form', as
   const { preview } = await setUp(t);
   const { problem } = await preview({ values: [edit('heir.meta.priority')] });
   t.equal(problem, 'heir.meta.priority comes from base: remove it there, or set another value to override it');
+});
+
+for (const ending of ['committed', 'discarded'])
+  t.test(`a form that has shown a draft still works after that is ${ending}`, async (t) => {
+    const { onPage, preview } = await setUp(t);
+    const lines = ['resource create fresh ocf:test:A x=1 --force --no-default-ops'];
+    await onPage((client) => stage(client, { lines, values: [edit('own.params.x', '2')] }, planner));
+    const { version } = await onPage((client) => configured(client, 'fresh'));
+    const draft = { kind: 'draft', lines: [] } as const;
+    if (ending === 'discarded') await discardShadow(undefined);
+    else
+      await onPage(async (client) =>
+        applyChange(client, draft, { ...(await plan(client, draft, planner)), force: true }, planner),
+      );
+    const own = await preview({ version, values: [edit('own.params.x', '3')] });
+    t.same([own.problem, own.changes[0]], [undefined, '~ primitive own']);
+    const fresh = await preview({ version, values: [edit('fresh.params.x', '3')] });
+    t.equal(fresh.changes[0], ending === 'committed' ? '~ primitive fresh' : undefined);
+  });
+
+t.test('a URL keeps its masked password, also an inherited one, and a new password may have asterisks', async (t) => {
+  const { shell, onPage } = await setUp(t);
+  await shell.run('set base.params.url pg://me:secret@old/db', 'set own.params.url pg://me:secret@old/db', 'commit');
+  for (const [id, value, stored] of [
+    ['heir', 'pg://me:******@new/db', 'pg://me:secret@new/db'],
+    ['own', 'pg://me:ab***cd@old/db', 'pg://me:ab***cd@old/db'],
+  ] as const) {
+    await onPage((client) => stage(client, { lines: [], values: [edit(`${id}.params.url`, value)] }, planner));
+    const { edits } = await onPage(async (client) => (await UserShadow.open(client, undefined)).merged());
+    t.ok(
+      edits.cib.some((pair) => pair.parent?.parent?.id === id && pair.get('value') === stored),
+      id,
+    );
+  }
+});
+
+t.test('a resource named property does not receive the properties of the cluster', async (t) => {
+  const { shell, preview } = await setUp(t);
+  await shell.run('primitive property ocf:test:A', 'commit');
+  const values = [{ object: 'property', scope: '', name: 'batch-limit', value: '7' }];
+  const { problem, changes } = await preview({ values, version: undefined });
+  t.same([problem, changes[0]], [undefined, '~ property cib-bootstrap-options']);
+});
+
+t.test('a form names the values that a rule sets', async (t) => {
+  const { shell, onPage } = await setUp(t);
+  await shell.run('primitive timed ocf:test:A params x=1 meta rule date gt 2020-01-01 priority=3', 'commit');
+  t.same((await onPage((client) => configured(client, 'timed'))).conditional, { parameters: [], meta: ['priority'] });
 });

@@ -19,6 +19,7 @@ import {
   EditorView,
   highlightActiveLine,
   highlightActiveLineGutter,
+  highlightSpecialChars,
   hoverTooltip,
   keymap,
   lineNumbers,
@@ -131,6 +132,10 @@ function extensionsFor({ isReadOnly, isLocked, changed, save, suggest, explain }
     return true;
   };
   return [
+    // A carriage return inside a value is no line break.
+    EditorState.lineSeparator.of('\n'),
+    EditorView.clipboardInputFilter.of((text) => text.replace(/\r\n?/g, '\n')),
+    highlightSpecialChars(),
     lineNumbers(),
     lintGutter(),
     highlightActiveLine(),
