@@ -123,7 +123,7 @@ t.test('edits', { skip: !CHROMIUM && 'chromium is not installed' }, async (t) =>
     await must(
       'pcs resource op add heir monitor interval=99s --force; crm configure set heir.monitor.15s.on-fail stop',
     );
-    await panel.locator('summary', { hasText: 'on-fail=stop' }).waitFor();
+    await panel.locator('summary:visible', { hasText: 'on-fail=stop' }).waitFor();
     await field('timeout').press('Enter');
     await button(dialog, "Take the cluster's").click();
     await press('Apply');

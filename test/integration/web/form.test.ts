@@ -3,7 +3,7 @@ import t, { type Test } from 'tap';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
 import { openCib } from '../../../lib/clients/cib/open.js';
 import { withClient } from '../../../lib/clients/with-client.js';
-import { applyChange, plan, stage } from '../../../web/change/plan.js';
+import { appliedCommands, applyChange, plan, stage } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
 import type { EditRequest, ValueEdit } from '../../../web/change/request.js';
 import { discardShadow, UserShadow } from '../../../web/change/shadow.js';
@@ -66,6 +66,10 @@ for (const [theirs, mine, kept] of [
     const taken = await preview(choose('theirs'));
     t.same([taken.problem, taken.commands], [undefined, kept]);
     const request = { kind: 'commands', lines: [], version, ...choose('theirs') } as const;
+    for (const previews of [planner.previews, new Previews()]) {
+      const connect = () => openCib({ CIB_file: `${t.testdirName}/cib.xml` }, 'test') as Promise<LiveClient>;
+      t.same(await appliedCommands(request, taken, { ...planner, previews }, connect), kept, 'for the history');
+    }
     await shell.run('property batch-limit=7', 'commit');
     const applied = await onPage((client) => applyChange(client, request, { ...taken, force: true }, planner));
     t.type(applied.revision, 'string');
