@@ -14,7 +14,7 @@ export const POSTMASTER = 'head -n 1 /var/lib/postgresql/*/main/postmaster.pid';
 const WRITE_CONNECT_TIMEOUT_MS = 1000;
 const QUERY_TIMEOUT_MS = 5000;
 
-async function query(host: string, sql: string): Promise<string> {
+export async function query(host: string, sql: string): Promise<string> {
   const connectionTimeoutMillis = sql.startsWith('INSERT') ? WRITE_CONNECT_TIMEOUT_MS : QUERY_TIMEOUT_MS;
   const limits = { connectionTimeoutMillis, query_timeout: QUERY_TIMEOUT_MS };
   const client = new pg.Client({ host, user: 'app', password: 'CHANGE-ME', database: 'app', ssl: false, ...limits });
@@ -38,20 +38,21 @@ export const psql = (sql: string): string => `cd /; runuser -u postgres -- psql 
  */
 export async function waitForReplication(hosts: DebianHosts): Promise<string> {
   await waitForNodes(hosts);
-  await hosts.until('node1', 'crm_resource --wait; crm_mon -1A', /vip.*Started(?:.*master-pgsqld\s+: \d{3}){3}/s);
+  await hosts.until('node1', 'crm_resource --wait; crm_mon -1A', /vip\s[^\n]*Started(?:.*master-pgsqld\s+: \d{3}){3}/s);
   const primary = await activeHost(hosts);
   await hosts.until(primary, psql("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"), /^2$/m);
   return primary;
 }
 
-export async function setUpCluster(hosts: DebianHosts): Promise<void> {
-  await installPackage(hosts);
+/** @param file a package of metronome, by default this tree's */
+export async function setUpCluster(hosts: DebianHosts, file?: string): Promise<void> {
+  await installPackage(hosts, file);
   await formCluster(hosts);
   await disableThrottling(hosts);
 }
 
-export async function setUpPostgresql(hosts: DebianHosts): Promise<void> {
-  await setUpCluster(hosts);
+export async function setUpPostgresql(hosts: DebianHosts, file?: string): Promise<void> {
+  await setUpCluster(hosts, file);
   for (const heading of ['Set it up', 'Admit clients']) await followManual(hosts, PAGE, heading);
   await waitForReplication(hosts);
 }
