@@ -101,7 +101,8 @@ async function runTogether(t: Test, cases: readonly Case[]): Promise<void> {
           task(run.drawn, run.database).catch(async ({ message }: Error) => {
             run.isFailed = true;
             const diagnosis = await run.database.diagnosis();
-            t.fail(describeCase(run.drawn), { problem: message, diagnosis, at: null, stack: '' });
+            t.fail(describeCase(run.drawn), { diagnostic: false });
+            t.comment(`${message}\n${diagnosis}`);
             await run.database.stopWriting();
           }),
         ),

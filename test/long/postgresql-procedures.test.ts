@@ -86,13 +86,13 @@ const STAGES: Record<string, Stage> = {
   async 'health names different settings, a pending restart and logical slots'(t, hosts) {
     const alter = (change: string): string => `${psql(`ALTER SYSTEM ${change}`)}; ${psql('SELECT pg_reload_conf()')}`;
     await hosts.run('node2', alter("SET work_mem = '9MB'"));
-    await hosts.until('node1', HEALTH, /node2: .*settings differ from the primary's: work_mem$/m);
+    await hosts.until('node1', HEALTH, /node2: .*settings differ from the primary's: work_mem \[/);
     await hosts.run('node2', alter('RESET work_mem'));
     await hosts.each((host) =>
       hosts.run(host, "echo 'wal_level = logical' | tee -a /etc/postgresql/*/main/postgresql.conf"),
     );
     await hosts.each((host) => hosts.run(host, psql('SELECT pg_reload_conf()')));
-    await hosts.until('node1', HEALTH, /(?:settings await a restart: wal_level$.*){3}/ms);
+    await hosts.until('node1', HEALTH, /(?:settings await a restart: wal_level \[.*){3}/s);
     await hosts.run('node1', 'crm resource restart pgsql');
     await waitForReplication(hosts);
     await hosts.run('node1', psql("SELECT pg_create_logical_replication_slot('audit', 'pgoutput')"));

@@ -139,7 +139,8 @@ END`);
   /** For the report of a failed case. */
   async diagnosis(): Promise<string> {
     const logs = NODES.map(async (node) => {
-      const script = `grep -hv 'FATAL:  the database system' ${this.data}.metronome/server.log | cut -c -220 | tail -n 25`;
+      const script = `grep -E 'metronome: |FATAL|PANIC|ERROR' ${this.data}.metronome/server.log |
+        grep -vE 'FATAL: +(the database system|could not connect|terminating)' | cut -c 12-300 | tail -n 20`;
       return `${node}:\n${(await this.lab.attempt(node, script)).output}`;
     });
     const { output } = await this.lab.attempt('node2', `crm_mon -1Af | grep -E 'Node:|${this.id}\\b'`);
