@@ -1,6 +1,6 @@
 /**
- * Random databases meet a fault, with real servers. No acknowledged row is lost. Writes resume, unless health has named
- * an obstacle before the fault; then they resume once that is corrected. Several cases share a lab.
+ * Random databases meet a fault, with real servers. Health names their mistakes beforehand, writes resume without an
+ * operator, and no acknowledged row is lost. Several cases share a lab.
  */
 import { existsSync } from 'node:fs';
 import t, { type Test } from 'tap';
@@ -24,7 +24,7 @@ import {
 import { Database } from './postgresql/database.js';
 import { Lab, NODES } from './postgresql/lab.js';
 
-const CASES_PER_LAB = 7;
+const CASES_PER_LAB = 10;
 const FIRST_PORT = 6000;
 const HEALTH_TIMEOUT_MS = 60_000;
 
@@ -36,10 +36,8 @@ async function prepare(drawn: Case, database: Database): Promise<void> {
   for (const name of drawn.pasts) await PASTS[name]?.(database);
   for (const { statement } of settingsOf(drawn)) if (statement) await database.sql('node1', statement);
   for (const name of drawn.workloads) await WORKLOADS[name]?.(database);
-  for (const { file = 'postgresql.conf', lines, nodes } of mistakesOf(drawn)) {
-    const marked = lines.map((line) => `${line} # mistake`);
-    await database.lab.each(database.append(file, marked), nodes);
-  }
+  for (const { file = 'postgresql.conf', lines, nodes } of mistakesOf(drawn))
+    await database.lab.each(database.append(file, lines), nodes);
   await database.lab.each(`kill -HUP ${database.postmaster}`);
   await database.startWriting();
   await database.sql('node1', 'SELECT pg_switch_wal()');
@@ -68,21 +66,11 @@ async function awaitWarnings(drawn: Case, { lab, clone }: Database): Promise<voi
 }
 
 /** @returns a summary */
-async function judge(drawn: Case, database: Database): Promise<string> {
-  const { lab, data, clone } = database;
-  const needsOperator = await database.writesResume().then(
-    () => false,
-    () => true,
-  );
-  if (needsOperator) {
-    if (!mistakesOf(drawn).some(({ isObstacle }) => isObstacle)) throw new Error('writes do not resume');
-    for (const node of NODES) await lab.attempt(node, `sed -i '/# mistake$/d' ${data}/*.conf`);
-    await lab.configure(`crm resource cleanup ${clone}`);
-    await database.writesResume();
-  }
+async function judge(database: Database): Promise<string> {
+  await database.writesResume();
   const { acknowledged, lost } = await database.lostRows();
   if (lost.length > 0) throw new Error(`acknowledged rows are lost: ${lost}`);
-  return `${acknowledged.length} rows${needsOperator ? ', after the correction of a named obstacle' : ''}`;
+  return `${acknowledged.length} rows`;
 }
 
 async function runTogether(t: Test, cases: readonly Case[]): Promise<void> {
@@ -111,7 +99,7 @@ async function runTogether(t: Test, cases: readonly Case[]): Promise<void> {
   await NODE_FAULTS[cases[0]?.fault ?? '']?.(lab);
   await forEach(async (drawn, database) => {
     await SERVER_FAULTS[drawn.fault]?.(database);
-    t.pass(`${describeCase(drawn)}: ${await judge(drawn, database)}`);
+    t.pass(`${describeCase(drawn)}: ${await judge(database)}`);
   });
 }
 

@@ -21,12 +21,11 @@ const differing = (own: Digests, other: Digests): string[] =>
 
 /** @param ofPrimary the primary's settings, if they are known */
 function warningsOf(found: Inspection, isPrimary: boolean, ofPrimary: Digests | undefined): string[] {
-  const { settings, pendingRestart, accessError, logicalSlots, unarchived } = found;
+  const { settings, pendingRestart, logicalSlots, unarchived } = found;
   const naming = (text: string, names: readonly string[]): string[] =>
     names.length > 0 ? [`${text}: ${firstOf(names, MAX_NAMES)}`] : [];
   const isLate = unarchived && (unarchived.hasFailed || unarchived.seconds > MAX_ARCHIVE_DELAY_SECONDS);
   return [
-    ...(accessError ? [`pg_hba.conf does not load, so the server would not start again: ${accessError}`] : []),
     ...(isLate ? [`archiving ${unarchived.hasFailed ? 'fails' : 'is over 5 minutes late'} at ${unarchived.file}`] : []),
     ...naming('settings await a restart', pendingRestart),
     ...naming("settings differ from the primary's", differing(settings, ofPrimary ?? settings)),

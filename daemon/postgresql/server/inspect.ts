@@ -24,7 +24,6 @@ const QUERY = `SELECT
     FROM pg_settings WHERE source IN ('configuration file', 'command line') AND setting IS DISTINCT FROM boot_val
       AND category <> 'File Locations' AND category NOT LIKE '%Recovery Target' AND name <> ALL ($1)) AS settings,
   ARRAY(SELECT name FROM pg_settings WHERE pending_restart AND source <> 'command line' ORDER BY 1) AS "pendingRestart",
-  (SELECT 'line ' || line_number || ': ' || error FROM pg_hba_file_rules WHERE error IS NOT NULL LIMIT 1) AS "accessError",
   ARRAY(SELECT slot_name::text FROM pg_replication_slots slot
     WHERE slot_type = 'logical' AND NOT temporary
       AND NOT (pg_is_in_recovery() AND (active OR to_jsonb(slot) @> '{"synced": true}')) ORDER BY 1) AS "logicalSlots",
@@ -38,8 +37,6 @@ export interface Inspection {
   /** The digests of the values that are not PostgreSQL's defaults. */
   readonly settings: Readonly<Record<string, string>>;
   readonly pendingRestart: readonly string[];
-  /** Why pg_hba.conf does not load. */
-  readonly accessError: string | null;
   /** On a standby, only those that nothing uses. */
   readonly logicalSlots: readonly string[];
   /** The file that the archiver takes next. */

@@ -32,8 +32,6 @@ export const SETTINGS: Readonly<Record<string, Setting>> = {
 
 export interface Mistake extends Setting {
   readonly file?: string;
-  /** No agent can work around it, so writes need not resume until it is corrected. */
-  readonly isObstacle?: boolean;
 }
 
 /** Added on some of the nodes while they run, and reloaded. */
@@ -51,10 +49,9 @@ export const MISTAKES: Readonly<Record<string, Mistake>> = {
   'own-standby-list': { file: 'postgresql.auto.conf', lines: ["synchronous_standby_names = ''"] },
   'missing-library': {
     lines: ["shared_preload_libraries = 'absent'"],
-    named: /shared_preload|absent/,
-    isObstacle: true,
+    named: /shared_preload|absent/
   },
-  'invalid-hba': { file: 'pg_hba.conf', lines: ['host all all all trsut'], named: /pg_hba/, isObstacle: true },
+  'invalid-hba': { file: 'pg_hba.conf', lines: ['host all all all trsut'], named: /pg_hba/ },
 };
 
 /** Each leaves the primary on node1, with the table `past`. */
