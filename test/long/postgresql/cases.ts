@@ -49,7 +49,7 @@ export const MISTAKES: Readonly<Record<string, Mistake>> = {
   'own-standby-list': { file: 'postgresql.auto.conf', lines: ["synchronous_standby_names = ''"] },
   'missing-library': {
     lines: ["shared_preload_libraries = 'absent'"],
-    named: /shared_preload|absent/
+    named: /shared_preload|absent/,
   },
   'invalid-hba': { file: 'pg_hba.conf', lines: ['host all all all trsut'], named: /pg_hba/ },
 };
