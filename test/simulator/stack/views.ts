@@ -64,8 +64,7 @@ class ViewsRun extends Shop {
   /** The summaries cannot know what a node runs that is cut off and not fenced. */
   private async checkSummaries(): Promise<void> {
     const { site } = this;
-    const machine = [...site.machines.values()].find(({ node }) => !site.isCutOff(node.name)) as Machine;
-    const truth = await this.truthOn(machine);
+    const truth = await this.truthOn(this.witness);
     if (truth.lost.length > 0 || !site.isIdle) return;
     checkSummaries(truth, await summariesOf(this.home, truth.text, EPOCH_MS + site.timeline.now, site.events));
   }
@@ -78,6 +77,11 @@ class ViewsRun extends Shop {
   /** A node of the partition with quorum. */
   private get client(): Machine {
     return this.random.pick([...this.site.machines.values()].filter(({ node }) => !this.site.isCutOff(node.name)));
+  }
+
+  /** Like `client`, but it draws no number, so that a check does not change the run. */
+  private get witness(): Machine {
+    return [...this.site.machines.values()].find(({ node }) => !this.site.isCutOff(node.name)) as Machine;
   }
 
   private async crm(line: string, options: Partial<ShellOptions> = { force: true }) {
@@ -191,6 +195,11 @@ class ViewsRun extends Shop {
       const kept = /target-role of (\S+) is overridden by target-role=Stopped/.exec(said)?.[1];
       const excuse = /did not start yet: ([^"]*)/.exec(said)?.[1] ?? (kept && `${kept} is disabled`);
       const shown = `${option} gives status ${status.code} and ${JSON.stringify(outcome)}`;
+      if (outcome) {
+        const named: string[] = outcome.down ?? [];
+        const truth = await this.truthOn(this.witness);
+        checkSummaries(truth, { 'the receipt': { named, count: named.length } });
+      }
       // A start that fails on one node fails a followed change, although another node takes over.
       if (outcome?.failures.length > 0) continue;
       assert.equal(
