@@ -6,7 +6,7 @@ import { sinceBoot } from '../run-files.js';
 import { archivedTimelines, type Backlog } from '../server/archive.js';
 import { readControl } from '../server/control.js';
 import { canStartAsPrimary, checkLevel, type Launch, launchServer, passesSetup } from '../server/launch.js';
-import { stopServer } from '../server/processes.js';
+import { stopServer, waitUntil } from '../server/processes.js';
 import { runProgram } from '../server/programs.js';
 import { RESTART_SENDERS } from '../server/provision.js';
 import { newestTimeline, removeEmptyTimelines, reserveTimeline } from '../server/wal.js';
@@ -16,6 +16,8 @@ import type { Watch } from './watch.js';
 const SHUTDOWN_GRACE_MS = 600_000;
 /** A standby's shutdown writes nothing that its next start needs. */
 const RESTART_GRACE_MS = 2000;
+/** A launch that takes longer, such as one with a backlog to copy, goes on in the background. */
+const LAUNCH_WAIT_MS = 8000;
 const RETRY_MS = { first: 2000, longest: 60_000 };
 
 /** These start or stop the server, so they need a managed resource. */
@@ -62,7 +64,8 @@ export class Steps {
         },
       )
       .finally(() => (this.running = undefined));
-    if (!isDisruptive(step) || ['launch', 'resume'].includes(step.kind)) await done;
+    if (!isDisruptive(step)) await done;
+    else if (['launch', 'resume'].includes(step.kind)) await waitUntil(() => !this.running, LAUNCH_WAIT_MS);
   }
 
   private async perform(step: Step, view: View, place: Workplace): Promise<void> {

@@ -1,5 +1,5 @@
 /** Finds the end of the WAL in its files, whether or not a server runs. The layout is that of versions 13 to 18. */
-import { readFileSync } from 'node:fs';
+import { closeSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Wal } from '../core/view.js';
 import type { Layout } from '../layout.js';
@@ -31,6 +31,24 @@ function checksum(initial: number, bytes: Buffer, from: number, to: number): num
 const lsnIn = (bytes: Buffer, at: number): number => bytes.readUInt32LE(at + 4) * 2 ** 32 + bytes.readUInt32LE(at);
 const roundUp = (value: number, unit: number): number => Math.ceil(value / unit) * unit;
 
+/** It divides every size of a segment. */
+const CHUNK_BYTES = 2 ** 17;
+
+/** @returns no bytes if the file is missing */
+function readChunk(path: string, position: number): Buffer {
+  let fd: number | undefined;
+  try {
+    fd = openSync(path, 'r');
+    const bytes = Buffer.allocUnsafe(CHUNK_BYTES);
+    return bytes.subarray(0, readSync(fd, bytes, 0, CHUNK_BYTES, position));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    return Buffer.alloc(0);
+  } finally {
+    if (fd !== undefined) closeSync(fd);
+  }
+}
+
 export interface WalRecord {
   readonly begin: number;
   readonly end: number;
@@ -42,7 +60,7 @@ export interface WalRecord {
 export class WalReader {
   /** The newest timeline and its ancestors, oldest first. */
   private readonly timelines: readonly { timeline: number; end: number }[];
-  private file: { readonly timeline: number; readonly begin: number; readonly bytes: Buffer } | undefined;
+  private cached: { readonly timeline: number; readonly begin: number; readonly bytes: Buffer } | undefined;
 
   constructor(
     private readonly layout: Layout,
@@ -52,27 +70,25 @@ export class WalReader {
     this.timelines = [...ancestorsOf(layout, timeline), { timeline, end: Number.POSITIVE_INFINITY }];
   }
 
-  private segment(timeline: number, begin: number): Buffer {
-    if (this.file?.timeline === timeline && this.file.begin === begin) return this.file.bytes;
-    const parts = [timeline, Math.floor(begin / 2 ** 32), (begin % 2 ** 32) / this.control.segmentBytes];
+  private chunk(timeline: number, begin: number): Buffer {
+    if (this.cached?.timeline === timeline && this.cached.begin === begin) return this.cached.bytes;
+    const { segmentBytes } = this.control;
+    const parts = [timeline, Math.floor(begin / 2 ** 32), Math.floor((begin % 2 ** 32) / segmentBytes)];
     const name = parts.map((part) => part.toString(16).toUpperCase().padStart(8, '0')).join('');
-    let bytes: Buffer = Buffer.alloc(0);
-    try {
-      bytes = readFileSync(join(directoryOf(this.layout), name));
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-    }
-    this.file = { timeline, begin, bytes };
+    const bytes = readChunk(join(directoryOf(this.layout), name), begin % segmentBytes);
+    this.cached = { timeline, begin, bytes };
     return bytes;
   }
 
   /** @returns nothing for a page that is missing, empty, or left from a recycled segment */
   private page(timeline: number, address: number): Buffer | undefined {
-    const { pageBytes, segmentBytes } = this.control;
-    const offset = address % segmentBytes;
-    const page = this.segment(timeline, address - offset).subarray(offset, offset + pageBytes);
+    const { pageBytes } = this.control;
+    const offset = address % CHUNK_BYTES;
+    const page = this.chunk(timeline, address - offset).subarray(offset, offset + pageBytes);
     return page.length === pageBytes && lsnIn(page, PAGE.address) === address ? page : undefined;
   }
+
+  hasPage = (address: number): boolean => this.pageFor(this.timelinesFrom(address), address) !== undefined;
 
   private headerBytes = (address: number): number =>
     address % this.control.segmentBytes === 0 ? PAGE.longHeader : PAGE.header;
@@ -180,7 +196,8 @@ export class WalScan {
     // A crash can tear only the unflushed end of the last segment.
     const nextSegment = roundUp(end + 1, control.segmentBytes);
     const later =
-      reader.recordBefore(received, end) ?? reader.recordBefore(nextSegment + control.segmentBytes, nextSegment);
+      reader.recordBefore(received, end) ??
+      (reader.hasPage(nextSegment) && reader.recordBefore(nextSegment + control.segmentBytes, nextSegment));
     if (later || end < replayed) return { isDamaged: true };
     return end >= control.consistentAt ? { end } : {};
   }
