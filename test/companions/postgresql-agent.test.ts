@@ -155,7 +155,9 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     t.equal(await run(unmanaged, POSTMASTER), before);
     await write(raised);
     // This election needs the position of the paused standby.
-    await run(raised, `crm resource clear pgsql; crm -w node standby ${raised}; crm node ready ${unmanaged}`);
+    // If the other standby is ready in time, the cluster tries its promotion, which is refused.
+    await run(raised, `crm resource clear pgsql; crm -w node standby ${raised} || crm resource cleanup pgsql`);
+    await run(raised, `crm node ready ${unmanaged}`);
     await until(raised, 'crm_mon -1', new RegExp(`vip.*Started (?!${raised})`));
     await run(raised, `crm node online ${raised}`);
     await assertAllRows(t, await complete());

@@ -120,6 +120,9 @@ function officeOf(view: View, address: Address): Office | undefined {
 
 export function reportOf(view: View, address: Address): Report {
   const { ledger, server, attempt } = view;
+  const replay = replayOf(view);
+  // No candidate may count on a node that only a restart can seal, since it may be unmanaged.
+  const isStuck = !view.wal.isSealed && (replay?.needsRestart || replay?.isHeld);
   return {
     node: view.node,
     database: databaseOf(view),
@@ -127,7 +130,7 @@ export function reportOf(view: View, address: Address): Report {
     wasFounded: view.wasFounded,
     promised: ledger?.promised,
     membership: ledger?.membership,
-    position: !ledger || isIntact(view) ? positionOf(view) : undefined,
+    position: !isStuck && (!ledger || isIntact(view)) ? positionOf(view) : undefined,
     isSealed: view.wal.isSealed && !hasWon(view),
     isCandidate: attempt !== undefined && ledger?.promised.id === attempt.id && !hasWon(view),
     received: server.kind === 'standby' ? server.received : 0,

@@ -142,6 +142,16 @@ for (const database of [undefined, 'upgraded'])
     },
   );
 
+t.test('a standby whose replay is blocked offers no position until its restart', async (t) => {
+  const { world, first, second } = threeNodes();
+  second.hold();
+  first.crash();
+  second.receive(first);
+  second.turn();
+  t.equal(second.published?.position, undefined);
+  t.ok(recover(world), describe(world));
+});
+
 t.test('initial_primary has no effect once any node has had a ledger', async (t) => {
   const { world, third } = threeNodes();
   for (const node of world.nodes) {
