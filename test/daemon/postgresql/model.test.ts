@@ -23,8 +23,8 @@ t.test('no acknowledged write is lost, and all nodes replicate once the faults e
       world.policy = { ...world.policy, excluded: [] };
       for (const node of world.nodes) node.isStarted = true;
       // A query may hold up a standby for as long as its primary lives.
-      if (world.nodes.some(({ server }) => server?.isHeld))
-        world.nodes.filter(({ attempt }) => attempt).forEach(restart);
+      if (world.nodes.some(({ server }) => server?.isPrimary))
+        for (const { server } of world.nodes) if (server) server.isHeld = false;
       if (!recover(world)) throw new Error(`no recovery:\n${describe(world)}`);
     } catch (error) {
       failures.push(`SEED=${seed}: ${(error as Error).message}`);
