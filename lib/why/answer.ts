@@ -9,6 +9,7 @@ import { type EventContext, openEventAccess } from '../history/live/access.js';
 import { withOutputs } from '../history/live/explanation-outputs.js';
 import { fencingHistory } from '../history/live/failed-fencing.js';
 import { QUOTE_TIMEOUT_MS, searchNode } from '../history/live/search.js';
+import type { ActionRecord } from '../os/logging/event-search.js';
 import type { Explanation } from '../services/explain/explanation.js';
 import { type Subject, subjectNamed } from '../services/explain/subject.js';
 import { changeBehind } from './change.js';
@@ -53,8 +54,8 @@ export async function answerWhy(context: Context, cluster: PresentCluster, quest
   const range = { configuration: true, last: MAX_CHANGES };
   const journal = isLive && !isFine && (await readJournal(client, range, secret).catch(ignoreCibError));
   if (!journal) return { ...explanation, ...since };
-  const onsets = [...(onset ? [onset.time] : []), ...(await failureTimes(context, explanation))];
-  const { change, undo } = await changeBehind({ cluster, explanation, journal, onsets, secret });
+  const logged = await loggedFailures(context, explanation);
+  const { change, undo } = await changeBehind({ cluster, explanation, journal, onset: onset?.time, logged, secret });
   // A start or the end of a standby says more than an undo. After a cleanup alone, the resource would fail again.
   const isUndoBetter = !explanation.remedy?.isRoutine || explanation.failures.some(({ isCause }) => isCause);
   // It ran until that change, whose restart has overwritten the record of its stop.
@@ -68,18 +69,14 @@ async function fencingTimes(context: EventContext): Promise<Map<string, number> 
   return done && new Map(done.toReversed().map(({ target, completedAt = 0 }) => [target, completedAt]));
 }
 
-/** When the errors that keep the resource down have occurred. A cleanup erases the earlier ones only from the CIB. */
-async function failureTimes(context: EventContext, { failures }: Explanation): Promise<number[]> {
-  const [failure] = failures.filter(({ isCause }) => isCause);
+/** The failures of the operation that keeps the resource down. A cleanup erases the earlier ones only from the CIB. */
+async function loggedFailures(context: EventContext, { failures }: Explanation): Promise<ActionRecord[]> {
+  const failure = failures.find(({ isCause }) => isCause);
   if (!failure) return [];
-  const { resource, operation: action, nodes, error } = failure;
+  const { resource, operation: action, nodes } = failure;
   const search = { of: 'action', count: MAX_LOGGED_FAILURES, maxLines: 1, selectors: [{ resource, action }] } as const;
   const found = await withClient(openEventAccess(context), (access) =>
     Promise.all(nodes.map((node) => searchNode(access, { node, state: 'ready' }, search, QUOTE_TIMEOUT_MS))),
   ).catch(ignoreCibError);
-  return (found ?? [])
-    .flatMap(({ events }) => events)
-    .flatMap((event) =>
-      event.kind === 'action' && (event.reason ?? event.result) === error ? Date.parse(event.time) - event.took : [],
-    );
+  return (found ?? []).flatMap(({ events }) => events).filter((event) => event.kind === 'action');
 }

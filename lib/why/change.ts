@@ -1,14 +1,17 @@
 /** Finds in the journal the change that took a resource down: the newest one whose undo would let it run. */
 
+import { Exit } from '../../cib/cluster/history/operation.js';
+import { exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { withAncestors, within } from '../../cib/cluster/model/relations.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import { ignoreCibError } from '../../cib/result/error.js';
 import type { JournalEntry } from '../clients/cib/client.js';
 import { type Journal, type PastChange, pastChanges, revisionOf, undoEdits } from '../editing/journal.js';
-import { type ConfiguredObject, type ObjectChange, valuesOf } from '../editing/objects.js';
+import { type ConfiguredObject, nameToMask, type ObjectChange, valuesOf } from '../editing/objects.js';
 import { mergeConfigurations, replacing } from '../editing/workspace.js';
-import type { Explanation, LastChange, Remedy } from '../services/explain/explanation.js';
+import type { ActionRecord } from '../os/logging/event-search.js';
+import type { Explanation, Failure, LastChange, Remedy } from '../services/explain/explanation.js';
 import { type Subject, subjectNamed } from '../services/explain/subject.js';
 import { effectOfRepair } from './remedy.js';
 
@@ -23,8 +26,10 @@ export interface Inquiry {
   readonly cluster: Cluster;
   readonly explanation: Explanation;
   readonly journal: Journal;
-  /** When the outage began, and when its errors have occurred; in milliseconds since 1970. */
-  readonly onsets: readonly number[];
+  /** When the outage began, in milliseconds since 1970. */
+  readonly onset: number | undefined;
+  /** The present and earlier failures of the operation that keeps the resource down. */
+  readonly logged: readonly ActionRecord[];
   readonly secret: RegExp | undefined;
 }
 
@@ -44,18 +49,42 @@ function suspectIds(subject: Subject, { chain, nodes }: Explanation): Set<string
   ]);
 }
 
+const startOf = ({ time, took }: ActionRecord): number => Date.parse(time) - took;
+
+const mentions = ({ patch }: JournalEntry, id: string): boolean =>
+  patch.includes(`'${id}'`) || patch.includes(`"${id}"`);
+
+/** Whether the parameters that its undo would restore have failed too, as after an attempt to repair the resource. */
+function hasFailedBefore({ journal, logged }: Inquiry, { resource, nodes }: Failure, entry: JournalEntry): boolean {
+  const previous = journal.entries
+    .slice(0, journal.entries.indexOf(entry))
+    .findLast((each) => mentions(each, resource) && each.patch.includes('instance_attributes'));
+  const earlier = logged.filter((event) => {
+    const time = startOf(event) + CLOCK_SLACK_MS;
+    return time >= (previous?.time ?? 0) && time < entry.time;
+  });
+  // Otherwise it may have run on another node.
+  return (
+    earlier.some(({ result }) => result === exitText(Exit.notConfigured)) ||
+    nodes.every((node) => earlier.some(({ target }) => target === node))
+  );
+}
+
 /** The change that took the resource down, with its undo; otherwise only the last change of the resource. */
 export async function changeBehind(inquiry: Inquiry): Promise<{ change?: LastChange; undo?: Remedy }> {
-  const { cluster, explanation, journal, onsets, secret } = inquiry;
+  const { cluster, explanation, journal, onset, logged, secret } = inquiry;
   const subject = subjectNamed(cluster, explanation.resource) as Subject;
   const ids = [...suspectIds(subject, explanation)];
+  const failure = explanation.failures.find(({ isCause }) => isCause);
+  const sameErrors = logged.filter(({ reason, result }) => (reason ?? result) === failure?.error);
+  const onsets = [...(onset === undefined ? [] : [onset]), ...sameErrors.map(startOf)];
   const isFollowed = ({ time }: JournalEntry): boolean =>
-    onsets.some((onset) => onset >= time - CLOCK_SLACK_MS && onset <= time + FOLLOWS_MS);
+    onsets.some((each) => each >= time - CLOCK_SLACK_MS && each <= time + FOLLOWS_MS);
   // Any new parameter clears a resource's failures, so the prediction cannot tell whether the old one was at fault.
-  const hasFailed = explanation.failures.some(({ isCause }) => isCause);
   const isSuspect = (entry: JournalEntry): boolean =>
-    isFollowed(entry) ||
-    (!hasFailed && ids.some((id) => entry.patch.includes(`'${id}'`) || entry.patch.includes(`"${id}"`)));
+    failure
+      ? isFollowed(entry) && !hasFailedBefore(inquiry, failure, entry)
+      : isFollowed(entry) || ids.some((id) => mentions(entry, id));
   const isAbsent = explanation.missing.length > 0 || !explanation.runs;
   const suspects = isAbsent ? journal.entries.filter(isSuspect) : [];
   for (const entry of suspects.slice(-MAX_UNDOS).reverse()) {
@@ -115,6 +144,6 @@ const valuesByName = (object: ConfiguredObject, secret: RegExp | undefined): Val
   new Map(
     valuesOf(object).map(({ scope, name, value }) => [
       `${scope.prefix}${name}`,
-      { name, value, shown: maskedValue(name, value, secret) },
+      { name, value, shown: maskedValue(nameToMask({ object, scope, name }), value, secret) },
     ]),
   );

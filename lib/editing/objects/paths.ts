@@ -4,6 +4,7 @@
  */
 
 import { CONTAINERS, MEMBERS, RESOURCES_AND_TEMPLATES } from '../../../cib/document/elements.js';
+import { fieldName } from '../../../cib/options/secrets.js';
 import { REFERENCE_ELEMENTS } from '../../../cib/references/table.js';
 import { isPlainSet, resourceView, type Settings, settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -31,6 +32,9 @@ export interface ValuePlace {
   readonly scope: Scope;
   readonly name: string;
 }
+
+export const nameToMask = ({ scope, name }: ValuePlace): string =>
+  scope.type === 'attributes' ? fieldName(scope.element, name) : name;
 
 export interface StoredValue extends ValuePlace {
   readonly value: string;

@@ -6,12 +6,18 @@ import { isPlainSet, nameOfPair } from '../../../../cib/view/view.js';
 import { isYes } from '../../../../lib/command/boolean.js';
 import { nearest } from '../../../../lib/command/suggest.js';
 import type { ValueChange } from '../../../../lib/editing/edits.js';
-import { enclosingObject, entriesIn, settingsIn, type ValuePlace } from '../../../../lib/editing/objects.js';
+import {
+  enclosingObject,
+  entriesIn,
+  nameToMask,
+  settingsIn,
+  type ValuePlace,
+} from '../../../../lib/editing/objects.js';
 import type { Workspace } from '../../../../lib/editing/workspace.js';
 import { numericScore } from '../../../syntax/rule.js';
 import { canonical, roleName, vocabularyOf } from '../../../syntax/vocabulary.js';
 import { schemaOf } from './known.js';
-import { masked, nameToMask, pathOf } from './text.js';
+import { masked, pathOf } from './text.js';
 
 /** Matches no name, so that only the secret parts of a value are masked. */
 const NO_NAMES = /^(?!)/;

@@ -1,6 +1,12 @@
 /** Paths and values as `show flat` prints them and `set` reads them. */
-import { fieldName, maskedValue } from '../../../../cib/options/secrets.js';
-import { type ConfiguredObject, isOptions, objectKey, type ValuePlace } from '../../../../lib/editing/objects.js';
+import { maskedValue } from '../../../../cib/options/secrets.js';
+import {
+  type ConfiguredObject,
+  isOptions,
+  nameToMask,
+  objectKey,
+  type ValuePlace,
+} from '../../../../lib/editing/objects.js';
 import type { Workspace } from '../../../../lib/editing/workspace.js';
 import type { Word } from '../../../grammar/words.js';
 
@@ -51,8 +57,5 @@ export function decodeEscapes(word: Word, line: string): Word {
 /** A value with its secrets masked. The name of an XML attribute does not make its value a secret. */
 export const masked = (place: ValuePlace, value: string, secret: RegExp | undefined): string =>
   maskedValue(nameToMask(place), value, secret);
-
-export const nameToMask = ({ scope, name }: ValuePlace): string =>
-  scope.type === 'attributes' ? fieldName(scope.element, name) : name;
 
 export const onOneLine = (value: string): string => value.replaceAll('\n', '\\n').replaceAll('\r', '\\r');
