@@ -18,6 +18,7 @@ export {
 export { rename, rewriteNames } from './workspace/rename.js';
 export { detectRename, keysIn, revise, reviseThrough } from './workspace/revise.js';
 export { guardId, isGuardId, matchesPattern, probingLocations } from './workspace/unfinished.js';
+export { UnshownEffect } from './workspace/unshown.js';
 export { define, update, updateThrough } from './workspace/update.js';
 export { changeValues, type ValueChange } from './workspace/values.js';
 export * from './workspace/xpath.js';

@@ -49,6 +49,17 @@ const contentOf = (element: Element): string =>
     .map((child) => `<${child.name} ${MEMBERS.has(child.name) ? child.id : contentOf(child)}>`)
     .join('');
 
+/** An edit has changed or deleted an object that its text does not show. */
+export class UnshownEffect extends CibError {
+  constructor(
+    readonly verb: 'change' | 'delete',
+    readonly subject: string,
+  ) {
+    const advice = 'edit the whole configuration, or to rename an object, change only its id';
+    super('EINVAL', `this edit would also ${verb} ${subject}, which the text does not show: ${advice}`);
+  }
+}
+
 /**
  * Notes the objects that an update must not affect.
  * @returns a function that gives an error for each of them that has since been changed or deleted
@@ -61,10 +72,6 @@ export function watchUnshown(configuration: Configuration, isInText: (key: strin
     unshown.flatMap(({ object, content }) => {
       const now = configuration.findAs(object.kind, object.id);
       if (now && contentOf(now.element) === content) return [];
-      const problem = `this edit would also ${now ? 'change' : 'delete'} ${nameOf(object)}, which the text does not show`;
-      return new CibError(
-        'EINVAL',
-        `${problem}: edit the whole configuration, or to rename an object, change only its id`,
-      );
+      return new UnshownEffect(now ? 'change' : 'delete', nameOf(object));
     });
 }

@@ -122,19 +122,7 @@ export function updateThrough(
   }
   throwAll(errors);
   const sideEffects = seen && watchUnshown(editor, (key) => seen.has(key) || stated.has(key));
-  const isExcerpt = seen !== undefined;
-  const changed = putAll(editor, {
-    stated,
-    gone,
-    retyped,
-    unseen,
-    isExcerpt,
-    remark,
-    method,
-    refuse,
-    onOmitted,
-    errors,
-  });
+  const changed = putAll(editor, { stated, gone, retyped, unseen, remark, method, refuse, onOmitted, errors });
   const rest = gone.filter((object) => !isRemovedFirst(object) && editor.contains(object.element));
   const removeRest = (): void => removeObjects(editor, rest, remark);
   const dangling = rest.length > 0 ? referencesLostBy(removeRest, editor, [...stated.values()]) : undefined;
@@ -181,7 +169,6 @@ interface Update {
   /** Objects whose id a draft of another kind takes over. */
   readonly retyped: readonly ConfiguredObject[];
   readonly unseen: ReadonlySet<string>;
-  readonly isExcerpt: boolean;
   readonly remark: Remark;
   readonly method: Method;
   readonly refuse: Refuse;
@@ -295,8 +282,7 @@ function putOne(editor: ConfigurationEditor, draft: DraftObject, update: Update)
   const { stated, remark } = update;
   const existing = existingOf(editor, draft);
   const method = isUnseen(existing, update) ? 'define' : update.method;
-  // Constraints do not pass to a new container in the whole text, so they do not in a part of it either.
-  const isStated = (object: ConfiguredObject): boolean => update.isExcerpt || stated.has(keyOf(object));
+  const isStated = (object: ConfiguredObject): boolean => stated.has(keyOf(object));
   const isAdded = isOptions(draft.kind) ? method !== 'replace' : draft.kind === NODE && method === 'define';
   if (!existing || !isSameKind(existing, draft) || isAdded) return create(editor, draft, remark, isStated);
   const state = method === 'add' && draft.kind === NODE && settingsOf(existing.element, 'instance_attributes');

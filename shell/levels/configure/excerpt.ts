@@ -1,6 +1,7 @@
+import { groupBy } from '../../../cib/order/lists.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { Comment } from '../../../cib/xml/element.js';
-import { revise } from '../../../lib/editing/edits.js';
+import { type OnForceable, revise, UnshownEffect } from '../../../lib/editing/edits.js';
 import { commentsOf, objectKey, type PlacedDraft } from '../../../lib/editing/objects.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import type { Session } from '../../session.js';
@@ -39,6 +40,17 @@ export async function excerptOf(
   const selectors = xml ? words.slice(1) : words;
   const text = xml ? xmlOf(workspace, selectors) : await shownText(session, workspace, selectors, PLAIN, secret);
   const draftsOf = (version: string) => readStatements(session, workspace, version, { xml, replaces: true });
+  const stage = async (changed: string, onDangling: OnForceable): Promise<void> => {
+    const drafts = await draftsOf(secret ? await unmasked(session, workspace, selectors, changed, secret) : changed);
+    if (!xml) keepLastComments(session, drafts, changed);
+    if (selectors.length === 0) refuseEmpty(session, drafts, 'the edited text');
+    await warnOfOrder(session, workspace, drafts);
+    // Ignore parse errors in the original text: the user may be editing the configuration to repair them.
+    const readOriginal = async () => (await draftsOf(text).catch(ignoreCibError)) ?? [];
+    const shown = selectShown(workspace, selectors);
+    const remarks = await revise(workspace, readOriginal, drafts, shown, onDangling);
+    for (const remark of remarks) session.say('info', remark);
+  };
   return {
     text,
     xml,
@@ -46,17 +58,25 @@ export async function excerptOf(
       return { cib: workspace.cib, shown: selectShown(workspace, selectors).map(objectKey) };
     },
     async take(changed) {
-      const drafts = await draftsOf(secret ? await unmasked(session, workspace, selectors, changed, secret) : changed);
-      if (!xml) keepLastComments(session, drafts, changed);
-      if (selectors.length === 0) refuseEmpty(session, drafts, 'the edited text');
-      await warnOfOrder(session, workspace, drafts);
-      // Ignore parse errors in the original text: the user may be editing the configuration to repair them.
-      const readOriginal = async () => (await draftsOf(text).catch(ignoreCibError)) ?? [];
-      const shown = selectShown(workspace, selectors);
-      const remarks = await revise(workspace, readOriginal, drafts, shown, unlessForced(session));
-      for (const remark of remarks) session.say('info', remark);
+      let effects: readonly UnshownEffect[] = [];
+      try {
+        await stage(changed, (errors, warnings) => {
+          if (errors.every((each) => each instanceof UnshownEffect)) effects = errors;
+          unlessForced(session)(errors, warnings);
+        });
+      } catch (error) {
+        if (effects.length === 0 || !session.canAsk || !(await session.ask(questionAbout(effects)))) throw error;
+        await stage(changed, () => undefined);
+      }
     },
   };
+}
+
+function questionAbout(effects: readonly UnshownEffect[]): string {
+  const clauses = [...groupBy(effects, ({ verb }) => verb)].map(
+    ([verb, same]) => `${verb}s ${same.map(({ subject }) => subject).join(', ')}`,
+  );
+  return `Outside the text, this edit ${clauses.join(', and ')}. Do you want to go on?`;
 }
 
 /** A comment is stored with the statement below it. Those that have none go to the last statement. */

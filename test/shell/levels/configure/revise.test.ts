@@ -66,9 +66,8 @@ t.test('an edit needs force to change the objects that its text does not show, a
   t.match(replaced.said, 'hanging clone:c deleted');
   t.match(replaced.said, 'hanging order:o deleted');
   t.match(replaced.said, 'tag:t updated: its references to deleted objects were removed');
-  const grouping = "filter 'cat; echo group g vip web'";
-  const grouped = await staged(directory, `${grouping} vip`);
-  t.same([grouped.ok, grouped.shown], [true, (await staged(directory, grouping)).shown], 'as in the whole text');
+  const grouped = await staged(directory, "--force filter 'cat; echo group g vip web' vip");
+  t.match(grouped.said, 'hanging colocation:web-with-vip deleted');
   const remade = await staged(directory, ...GROUPED, 'tag t g', "filter 'sed s/group.g.a.b/group\\ h\\ a/\\;s/g$/h/'");
   t.match(remade.shown, 'tag t h');
   t.notMatch(remade.said, 'deleted', 'and nothing that stays');
@@ -103,4 +102,21 @@ t.test('the XML of a member shows its container and the other members', async (t
   const { ok, shown } = await staged(t.testdir(), ...GROUPED, edit);
   t.ok(ok);
   t.match(shown, /primitive b \S*Stateful/);
+});
+
+t.test('the constraints outside the text pass to a new container, if the user agrees', async (t) => {
+  const directory = t.testdir();
+  const before = ['primitive db Dummy', 'order o Mandatory: db web'];
+  const edit = "filter 'cat; echo group g db' db";
+  const answering = async (answer: boolean) => {
+    const made = bench(directory, { answers: [answer] });
+    made.session.stack.push(CONFIGURE);
+    await made.run(...before, edit);
+    t.match(made.output(), 'Outside the text, this edit changes order o. Do you want to go on');
+    await made.run('show');
+    return made.output();
+  };
+  t.equal(await answering(true), (await staged(directory, ...before, 'group g db')).shown);
+  t.equal(await answering(false), (await staged(directory, ...before)).shown);
+  t.match(await staged(directory, ...before, edit), { ok: false, said: 'would also change order o' });
 });
