@@ -1,14 +1,22 @@
 /** The user's files in a data directory, such as logs, certificates and settings. A repair brings the primary's. */
-import { mkdirSync, renameSync } from 'node:fs';
+import { existsSync, mkdirSync, realpathSync, renameSync } from 'node:fs';
 import { cp, rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import { syncDirectory } from '../../../lib/os/fs/write.js';
 
 const OF_DATABASE =
   /^(?:base|global|PG_VERSION|pg_(?!log$)[a-z_]+|(?:backup_|tablespace_map|postmaster\.|metronome\.).*|.*\.signal|promote|current_logfiles)$/;
 
-const ownIn = (directory: string): string[] => listDirectory(directory).filter((name) => !OF_DATABASE.test(name));
+function ownIn(datadir: string): string[] {
+  // These links may point into the data directory.
+  const links = ['pg_wal', ...listDirectory(join(datadir, 'pg_tblspc')).map((name) => join('pg_tblspc', name))];
+  const linked = links
+    .map((link) => join(datadir, link))
+    .filter((path) => existsSync(path))
+    .map((path) => relative(realpathSync(datadir), realpathSync(path)).split('/')[0]);
+  return listDirectory(datadir).filter((name) => !OF_DATABASE.test(name) && !linked.includes(name));
+}
 
 /** Moves them out of the way of a rewind. After an interrupted one, those that were moved first are the node's. */
 export function moveOut(datadir: string, shelter: string): void {

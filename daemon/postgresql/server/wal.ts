@@ -16,9 +16,10 @@ interface Segment {
 
 export const directoryOf = ({ datadir }: Layout): string => join(datadir, 'pg_wal');
 const hex = (digits: string): number => Number.parseInt(digits, 16);
+const isSegment = (name: string): boolean => /^[\dA-F]{24}$/.test(name);
 
 function segmentsOf(layout: Layout): Segment[] {
-  const names = listDirectory(directoryOf(layout)).filter((name) => /^[\dA-F]{24}$/.test(name));
+  const names = listDirectory(directoryOf(layout)).filter(isSegment);
   // A checkpoint may remove the first ones meanwhile, and the last may be incomplete.
   const sizes = [...names.slice(0, 2), ...names.slice(-2)].map(
     (name) => statSync(join(directoryOf(layout), name), { throwIfNoEntry: false })?.size ?? 0,
@@ -43,12 +44,12 @@ const RESERVED = '# The archive has this timeline. Reserved by ocf:metronome:Pos
 const isReserved = (layout: Layout, name: string): boolean =>
   name.endsWith('.history') && readIfPresent(join(directoryOf(layout), name)) === RESERVED;
 
-export const newestTimeline = (layout: Layout): number =>
-  hex(
-    listDirectory(directoryOf(layout))
-      .findLast((name) => /^[\dA-F]{8}/.test(name) && !isReserved(layout, name))
-      ?.slice(0, 8) ?? '1',
-  );
+/** A promotion writes its first segment before its history, so only the history begins a later timeline. */
+export function newestTimeline(layout: Layout): number {
+  const names = listDirectory(directoryOf(layout));
+  const history = names.findLast((name) => /^[\dA-F]{8}\.history$/.test(name) && !isReserved(layout, name));
+  return Math.max(...[names.find(isSegment), history].map((name) => hex(name?.slice(0, 8) ?? '1')));
+}
 
 export function reserveTimeline(layout: Layout, timeline: number): void {
   const path = join(directoryOf(layout), historyName(timeline));

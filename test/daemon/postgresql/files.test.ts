@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
 import type { Ledger } from '../../../daemon/postgresql/core/view.js';
@@ -111,6 +111,8 @@ t.test('a promotion counts only if its timeline begins at the elected position',
     put(datadir, { 'pg_wal/00000002.history': `1\t${fork}\tno recovery target specified\n` });
     return disk.data(elected)?.isStamped;
   };
+  put(datadir, { 'pg_wal/000000010000000000000003': '', 'pg_wal/000000020000000000000003': '' });
+  t.ok(disk.data(elected)?.isStamped, 'a promotion writes its segment before its history');
   t.same(['0/3000060', '0/3000028'].map(isStampedAfter), [true, false]);
 });
 
@@ -159,6 +161,15 @@ t.test("a rewind and a copy keep the node's own files, and none of the database"
   }
   await moveBack(join(root, 'shelter'), datadir);
   t.same(kept(datadir), own);
+});
+
+t.test('a tablespace or WAL directory inside the data directory belongs to the database', async (t) => {
+  const root = t.testdir();
+  const datadir = put(join(root, 'data'), { 'spaces/a/1': '', 'wal/1': '', 'wal.log': '', 'pg_tblspc/file': '' });
+  symlinkSync(join(datadir, 'spaces/a'), join(datadir, 'pg_tblspc/16384'));
+  symlinkSync('wal', join(datadir, 'pg_wal'));
+  moveOut(datadir, join(root, 'shelter'));
+  t.same(readdirSync(join(root, 'shelter')), ['wal.log']);
 });
 
 t.test('a ledger with a replaced database and an unfinished promotion opens', async (t) => {
