@@ -1,6 +1,6 @@
 /** Finds and stops the processes of a server. */
 
-import { readlinkSync } from 'node:fs';
+import { closeSync, constants, openSync, readlinkSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import { realSleep } from '../../../lib/clients/cib/changes.js';
 import { listDirectory, readIfReadable } from '../../../lib/os/fs/read.js';
@@ -85,10 +85,31 @@ export function childrenOf({ pid: parent }: Pick<Postmaster, 'pid'>): { pid: num
     });
 }
 
+/** The control file's state: its offset, and its values after the shutdown of a primary and of a standby. */
+const STATE = { offset: 16, shutDown: [1, 2] };
+
+/** Root calls this, so it runs no program and follows no link. */
+function hasShutdownCheckpoint(datadir: string): boolean {
+  const state = new Int32Array(1);
+  let fd: number | undefined;
+  try {
+    fd = openSync(join(datadir, 'global', 'pg_control'), constants.O_NOFOLLOW | constants.O_NONBLOCK);
+    readSync(fd, state, 0, state.byteLength, STATE.offset);
+  } catch {
+    // The shutdown then gets all its time.
+  } finally {
+    if (fd !== undefined) closeSync(fd);
+  }
+  return STATE.shutDown.includes(state[0] as number);
+}
+
+/** From version 18, the checkpointer and the I/O workers end after the archiver. */
+const LAST_TO_END = /^(?:archiver|logger|stats collector|checkpointer|io worker)\b/;
+
 /** Whether a shutdown has written its checkpoint, and has sent all WAL to the standbys. */
-function awaitsOnlyArchiver(pid: number): boolean {
+export function awaitsOnlyArchiver(datadir: string, pid: number): boolean {
   const titles = childrenOf({ pid }).map(({ title }) => title);
-  return titles.length > 0 && titles.every((title) => /^(?:archiver|logger|stats collector)\b/.test(title));
+  return titles.length > 0 && titles.every((title) => LAST_TO_END.test(title)) && hasShutdownCheckpoint(datadir);
 }
 
 export const isSuspended = (pid: number): boolean => /^[Tt]$/.test(statOf(pid)[0] ?? '');
@@ -108,7 +129,7 @@ export async function stopServer(datadir: string, graceMs: number): Promise<bool
   if (postmaster && graceMs > 0 && !isSuspended(postmaster.pid)) {
     const id = identify(postmaster.pid);
     signal(id.pid, 'SIGINT');
-    const isWritten = await waitUntil(() => !isAlive(id) || awaitsOnlyArchiver(id.pid), graceMs);
+    const isWritten = await waitUntil(() => !isAlive(id) || awaitsOnlyArchiver(datadir, id.pid), graceMs);
     if (!(await waitUntil(() => !isAlive(id), isWritten ? ARCHIVER_GRACE_MS : 0))) signal(id.pid, 'SIGQUIT');
     await waitUntil(() => !isAlive(id), EXIT_TIMEOUT_MS);
   }

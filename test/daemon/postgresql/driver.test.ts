@@ -17,7 +17,14 @@ import { RunFiles, type Settings } from '../../../daemon/postgresql/run-files.js
 import { readControl } from '../../../daemon/postgresql/server/control.js';
 import { canStartAsPrimary, checkLevel, launchServer } from '../../../daemon/postgresql/server/launch.js';
 import { ServerLog } from '../../../daemon/postgresql/server/log.js';
-import { identify, isAlive, serverProcesses, waitUntil } from '../../../daemon/postgresql/server/processes.js';
+import {
+  awaitsOnlyArchiver,
+  childrenOf,
+  identify,
+  isAlive,
+  serverProcesses,
+  waitUntil,
+} from '../../../daemon/postgresql/server/processes.js';
 import type { Attributes, AttributeUpdate } from '../../../lib/clients/attributes/attributes.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import type { ProcessId } from '../../../lib/os/processes/process.js';
@@ -150,6 +157,28 @@ t.test("a resource keeps its directory, and stops no other resource's server", a
   t.same([(await actions.monitor()).exit, (await actions.stop()).exit], [7, 0]);
   t.same(serverProcesses(layout.datadir), [server.pid]);
 });
+
+const SHUTDOWNS: Record<string, [children: string[], state: number, isDone: boolean]> = {
+  'before version 18': [['logger', 'archiver'], 1, true],
+  'from version 18': [['checkpointer', 'io worker 0', 'archiver'], 1, true],
+  'during its checkpoint': [['checkpointer', 'archiver'], 3, false],
+  'while it sends WAL': [['archiver', 'walsender'], 1, false],
+};
+
+for (const [name, [children, state, isDone]] of Object.entries(SHUTDOWNS))
+  t.test(`a shutdown ${name} ${isDone ? 'awaits only' : 'needs more than'} the archiver`, async (t) => {
+    const control = Buffer.from(Int32Array.of(0, 0, 0, 0, state).buffer).toString();
+    const { datadir } = nodeWith(t, { 'data/global/pg_control': control }).settings.layout;
+    const script = 'for title; do (exec -a "postgres: $title" cat) <&0 & done; wait';
+    const server = spawn('bash', ['-c', script, 'bash', ...children]);
+    t.teardown(() => server.stdin.end());
+    const pid = server.pid as number;
+    await waitUntil(
+      () => childrenOf({ pid }).filter(({ title }) => children.includes(title)).length === children.length,
+      60_000,
+    );
+    t.equal(awaitsOnlyArchiver(datadir, pid), isDone);
+  });
 
 const IN_CONTAINER = ['--map-root-user', '--pid', '--kill-child'];
 const skip = spawnSync('unshare', [...IN_CONTAINER, 'true']).status !== 0 && 'needs namespaces';
