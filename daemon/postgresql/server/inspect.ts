@@ -13,6 +13,8 @@ const OWN_SETTINGS = [
   'primary_conninfo',
   'primary_slot_name',
   'restore_command',
+  'ssl_cert_file',
+  'ssl_key_file',
   'stats_temp_directory',
   'synchronous_standby_names',
   'wal_keep_size',
