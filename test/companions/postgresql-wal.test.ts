@@ -5,7 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
 import { readControl } from '../../daemon/postgresql/server/control.js';
+import { findPostmaster, type Postmaster } from '../../daemon/postgresql/server/processes.js';
 import { WalScan } from '../../daemon/postgresql/server/records.js';
+import { Session } from '../../daemon/postgresql/server/session.js';
 import { listDirectory } from '../../lib/os/fs/read.js';
 import { Random } from '../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
@@ -33,11 +35,15 @@ t.test('the end of the WAL', { skip }, async (t) => {
   run('initdb', '--no-sync', '-A', 'trust', '--wal-segsize=1', layout.datadir);
   // Nothing writes WAL in the background.
   const options = `-h '' -k ${root} -c fsync=off -c autovacuum=off -c wal_level=minimal -c max_wal_senders=0`;
-  control('-o', options, 'start');
+  control('-o', `${options} -c default_transaction_isolation=serializable`, 'start');
   t.teardown(() => {
     control('-m', 'immediate', 'stop');
     rmSync(root, { recursive: true });
   });
+  const session = new Session('postgres');
+  const isolation = await session.query(findPostmaster(layout.datadir) as Postmaster, 0, 'SHOW transaction_isolation');
+  session.close();
+  t.same(isolation, [{ transaction_isolation: 'read committed' }], "a standby admits the keeper's statements");
   sql('CREATE TABLE t (i int)');
   const COMMIT = 'INSERT INTO t VALUES (1)';
 
@@ -77,4 +83,15 @@ t.test('the end of the WAL', { skip }, async (t) => {
   t.same(readDamaged({ replayed: 0, received }), { isDamaged: true }, 'unless it was flushed');
   sql('SELECT pg_switch_wal()', COMMIT);
   t.same(readDamaged(), { isDamaged: true }, 'or a segment follows');
+
+  const fork = Number(sql('CHECKPOINT', COMMIT, FLUSHED));
+  const forked = join(layout.datadir, 'pg_wal', sql('SELECT pg_walfile_name(pg_current_wal_lsn())'));
+  const lsn = sql('SELECT pg_current_wal_flush_lsn()');
+  const following = sql('SELECT pg_switch_wal()', COMMIT, 'SELECT pg_walfile_name(pg_current_wal_lsn())');
+  // After a restore, the promotion recycles the later segments of the old timeline, possibly under the same number.
+  const onNewTimeline = (name: string): string => join(layout.datadir, 'pg_wal', `00000002${name.slice(-16)}`);
+  writeFileSync(join(layout.datadir, 'pg_wal', '00000002.history'), `1\t${lsn}\tat a restore point\n`);
+  writeFileSync(onNewTimeline(forked), readFileSync(forked).fill(0, fork % MIB));
+  writeFileSync(onNewTimeline(following), readFileSync(join(layout.datadir, 'pg_wal', following)));
+  t.same(new WalScan().read(layout, await readControl(layout)), { end: fork }, 'but not one of an abandoned timeline');
 });

@@ -8,7 +8,7 @@ import { childrenOf } from './processes.js';
 import { ancestorsOf, directoryOf, newestTimeline } from './wal.js';
 
 /** Offsets in a page's header. The first page of a segment has a longer one. */
-const PAGE = { flags: 2, address: 8, remaining: 16, header: 24, longHeader: 40 };
+const PAGE = { flags: 2, timeline: 4, address: 8, remaining: 16, header: 24, longHeader: 40 };
 /** The page begins with the rest of a record; or in the place of a rest that a crash has lost. */
 const FLAG = { continues: 1, overwrites: 8 };
 /** Offsets in a record's header. */
@@ -85,7 +85,10 @@ export class WalReader {
     const { pageBytes } = this.control;
     const offset = address % CHUNK_BYTES;
     const page = this.chunk(timeline, address - offset).subarray(offset, offset + pageBytes);
-    return page.length === pageBytes && lsnIn(page, PAGE.address) === address ? page : undefined;
+    if (page.length !== pageBytes || lsnIn(page, PAGE.address) !== address) return undefined;
+    // A promotion can recycle a segment that lies after its fork under the same number.
+    const writer = page.readUInt32LE(PAGE.timeline);
+    return this.timelines.some((each) => each.timeline === writer && each.end <= address) ? undefined : page;
   }
 
   hasPage = (address: number): boolean => this.pageFor(this.timelinesFrom(address), address) !== undefined;

@@ -8,6 +8,8 @@ const OPTIONS = [
   'search_path=pg_catalog,pg_temp',
   'synchronous_commit=local',
   'default_transaction_read_only=off',
+  // A standby refuses every statement of a serializable transaction.
+  'default_transaction_isolation=read\\ committed',
   'statement_timeout=0',
   'log_statement=none',
   'log_min_duration_statement=-1',
