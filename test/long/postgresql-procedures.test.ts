@@ -43,7 +43,8 @@ async function nameTrueData(hosts: DebianHosts): Promise<void> {
 }
 
 async function switchTo(t: Test, hosts: DebianHosts, node: string): Promise<void> {
-  await hosts.run('node1', `crm --follow resource move pgsql ${node}; crm resource clear pgsql`);
+  const actions = await hosts.run('node1', `crm --follow resource move pgsql ${node}; crm resource clear pgsql`);
+  t.same(actions.match(/(?<=promote +pgsqld on )\w+/g), [node], 'the old primary is not promoted again', { actions });
   t.equal(await waitForReplication(hosts), node);
 }
 

@@ -131,7 +131,7 @@ function underPrimary(view: View, server: Standby, office: Office, { isStalled }
   const lag = Math.max(0, office.lsn - server.replayed);
   if (!server.isStreaming) {
     const reason = `it is not connected to the primary at ${office.host}:${office.port}`;
-    return { ...(server.isReplayed ? out('waiting', reason) : out('replaying')), lag };
+    return { ...(server.isReplayed ? out('waiting', reason) : out('replaying')), lag, isUndecided: true };
   }
   if (lag > MAX_READY_LAG_BYTES) return { ...out('catching-up'), lag };
   if (!newestList(office.membership).includes(view.node)) return { ...out('streaming'), lag };

@@ -27,6 +27,8 @@ const REFUSAL_SHOWN_MS = 600_000;
 const STALLED_AFTER_MS = 900;
 /** A standby keeps its score for this long after the primary has gone, so that a switchover goes as planned. */
 const SCORE_GRACE_MS = 5000;
+/** A primary's report outlasts its connections while its shutdown waits for the archiver. */
+const DISCONNECTED_GRACE_MS = 10_000;
 
 const REPAIRS: Partial<Record<Step['kind'], 'copy' | 'rewind'>> = { copy: 'copy', join: 'copy', rewind: 'rewind' };
 
@@ -269,7 +271,8 @@ export class Keeper {
       repair: running && REPAIRS[running],
     });
     if (!standing.isUndecided) this.times.decided = now;
-    const isInGrace = standing.isUndecided && now < this.times.decided + SCORE_GRACE_MS;
+    const graceMs = view.peers.some(({ office }) => office) ? DISCONNECTED_GRACE_MS : SCORE_GRACE_MS;
+    const isInGrace = standing.isUndecided && now < this.times.decided + graceMs;
     return isInGrace && this.last ? { ...standing, score: this.last.standing.score } : standing;
   }
 
