@@ -18,6 +18,10 @@ const OPTIONS = [
   'log_min_error_statement=panic',
 ];
 
+/** PostgreSQL 13 has neither, and would refuse them as options. */
+const NO_TIMEOUTS = `SELECT set_config(name, '0', false) FROM unnest('{idle_session_timeout,transaction_timeout}'::text[]) name
+  WHERE current_setting(name, true) <> '0'`;
+
 export class Session {
   private client: pg.Client | undefined;
 
@@ -53,6 +57,7 @@ export class Session {
     client.on('error', () => {});
     this.client = client;
     await client.connect();
+    await client.query(NO_TIMEOUTS);
     return client;
   }
 
