@@ -43,7 +43,7 @@ export class Database {
   psql(statements: readonly string[], node?: string): string {
     const hosts = node ? addressOf(node) : `${NODES.map(addressOf).join(',')} target_session_attrs=read-write`;
     const commands = statements.map((statement) => `-c ${quoted(statement)}`).join(' ');
-    return `env ${SESSION} psql -XqAt -v ON_ERROR_STOP=1 -d 'host=${hosts} port=${this.port} user=postgres' ${commands}`;
+    return `env ${SESSION} psql -XqAt -v ON_ERROR_STOP=1 -d 'host=${hosts} port=${this.port} user=postgres keepalives_idle=10 keepalives_interval=2' ${commands}`;
   }
 
   sql = (node: string | undefined, ...statements: readonly string[]): Promise<string> =>
