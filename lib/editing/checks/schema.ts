@@ -71,7 +71,8 @@ async function duplicateIds(cib: Element, hasLines: boolean): Promise<CheckFindi
 }
 
 function duplicateText(id: string, first: Element, second: Element, hasLines: boolean): string {
-  const [earlier, later] = [pathOf(first), pathOf(second)];
+  const earlier = pathOf(first);
+  const later = pathOf(second);
   const lines = hasLines && first.line !== second.line && `lines ${first.line} and ${second.line}`;
   if (lines) return `${lines} have the same id ${id} (${earlier === later ? later : `${earlier} and ${later}`})`;
   return `${later}: the id ${id} is already used by ${earlier === later ? `an earlier ${first.name} beside it` : earlier}`;

@@ -12,8 +12,8 @@ import {
 import type { Change } from '../../../lib/editing/transaction.js';
 import type { Edits } from '../../../lib/editing/workspace.js';
 import { commitNothing, commitReviewed } from '../../change/commit.js';
-import { isInteractive, type Review } from '../../change/review.js';
-import { conflictPolicy, transactionSettings } from '../../change/settings.js';
+import { isInteractive, type Review, showVerdict } from '../../change/review.js';
+import { checkSettings, conflictPolicy, transactionSettings } from '../../change/settings.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';
 import { command } from '../../level.js';
@@ -85,7 +85,7 @@ export const COMMIT = command({
       await switchCib(session, undefined);
     if (!session.openWorkspace?.isChanged) await session.useShadow(session.env['CIB_shadow']);
     const text = `${session.command}: committed '${name}' shadow CIB to the cluster`;
-    session.tell({ level: 'info', text, ...(committed.version && { only: 'program' }) });
+    session.tell({ level: 'info', text, ...(session.change.written.version && { only: 'program' }) });
     if (committed.version) reportDeadline(session, words);
     return undefined;
   },
@@ -100,17 +100,27 @@ const hasStagedEdits = (session: Session, shadow: Shadow): boolean =>
 export const withItsStaged = async (session: Session, shadow: Shadow): Promise<Shadow> =>
   hasStagedEdits(session, shadow) ? withStaged(shadow, await session.workspace()) : shadow;
 
-/** Writes those edits to the copy first, because a commit makes the copy's content its base. The commit verifies them. */
-async function storingStaged(session: Session, shadow: Shadow, { prefer }: CommitWords): Promise<Shadow> {
+/** Writes those edits to the copy first, because a commit makes the copy's content its base. */
+async function storingStaged(session: Session, shadow: Shadow, { prefer, force }: CommitWords): Promise<Shadow> {
   if (session.previews || !hasStagedEdits(session, shadow)) return withItsStaged(session, shadow);
-  const { Transaction } = await import('../../../lib/editing/transaction.js');
+  const { isRefused, Transaction } = await import('../../../lib/editing/transaction.js');
   const { lineOptions, now } = session;
   const workspace = await session.workspace({ showsConflicts: false });
   const policy = await conflictPolicy(session, `cib commit ${shadow.store.name}`, prefer);
   // The line's options are meant for the cluster.
   session.lineOptions = undefined;
   try {
-    await new Transaction(await session.cib(), workspace, { ...policy, now, checks: 'none' }).commit({});
+    const settings = {
+      ...policy,
+      now,
+      env: session.gateEnv,
+      checks: await checkSettings(session),
+      acceptsErrors: force,
+    };
+    await new Transaction(await session.cib(), workspace, settings).commit({
+      // The review of the cluster's change shows the warnings.
+      verified: (verdict) => isRefused(verdict, force) && showVerdict(session, verdict),
+    });
   } finally {
     session.lineOptions = lineOptions;
   }

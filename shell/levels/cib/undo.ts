@@ -53,7 +53,8 @@ async function lastChange(session: Session): Promise<{ revision: string; title: 
       `${revision} is itself an undo, so this redoes the change that it reverted; to go further back, name a revision from \`cib log\``,
     );
   // Even with --force, never pick the last change unconfirmed: another user may just have committed a newer one.
-  if (isWatched(session) && !session.answer && !session.options.force) return { revision, title };
+  if (isWatched(session) && !session.answer && (session.canAsk || session.previews) && !session.options.force)
+    return { revision, title };
   throw new CibError('EINVAL', `expected a revision from \`cib log\`; the last change is ${title}`);
 }
 

@@ -129,6 +129,10 @@ export const LIVE: Exercises = {
     ['crm_resource --cleanup -r a --operation monitor --interval 10s', 'crm_failcount -G -r a -N node1', /value=1/],
     ['pcs resource cleanup a node=node1 --strict', 'pcs resource failcount show', /^No failcounts/],
     IDLE,
+    ['crm_resource --fail -r a -N node1', 'pcs resource failcount show', /node1: 1/],
+    IDLE,
+    ['crm --follow resource cleanup a', /went as planned\.\n {2}cleared the failed \S+ of a on node1\n/],
+    IDLE,
   ],
 
   'disabling safely': [

@@ -24,13 +24,13 @@ t.test('only the same action shares a line', async (t) => {
   t.same(
     linesOf(
       stop('a', { cause: 'why' }),
-      stop('b', { reason: 'required a start' }),
+      stop('b', { reason: 'required a start', cause: 'it depends on a' }),
       stop('c'),
       stop('d', { cause: 'why' }),
     ),
     ['Stop group shop on n1 (why)', 'Stop d on n1 (why)'],
   );
-  t.equal(linesOf(...[...'defghijklmn'].map((id) => stop(id, { cause: 'why' })))?.[1], 'Stop e on n1');
+  t.equal(linesOf(...[...'defghijklmn'].map((id) => stop(id, { cause: 'why' })))?.[1], 'Stop e on n1 (same cause)');
   for (const other of [
     { what: 'Restart' },
     { from: 'n2' },
