@@ -155,7 +155,7 @@ export class Actions {
   }
 
   /**
-   * Tells the others whether this node has data. The process is unprivileged afterwards.
+   * Tells the others whether this node has data, and the operator what it owes the archive. The process is unprivileged afterwards.
    * @param releases whether the server has just been stopped, and the data is left to the operator
    */
   private async announceStop(settings: Settings | undefined, releases = false): Promise<void> {
@@ -163,6 +163,7 @@ export class Actions {
     const announce = async (): Promise<void> => {
       const { Bulletin } = await import('./keeper/cluster.js');
       const { Disk } = await import('./keeper/disk.js');
+      const { Backlog } = await import('./server/archive.js');
       const node = settings?.node ?? nodeOf(this.env);
       const bulletin = new Bulletin(await connectAttributes(this.env, PROGRAM), resourceOf(this.env), node);
       const account = settings && systemAccounts().byName(settings.user);
@@ -175,6 +176,7 @@ export class Actions {
         const database = ledger?.database ?? disk.data(ledger)?.database;
         report = { node, database, promised: ledger?.promised, wasFounded: settings.wasFounded };
         if (releases) await disk.release();
+        bulletin.advice = { warning: new Backlog(settings.layout).gapWhileStopped(ledger?.wasElected === true) };
       } finally {
         // If the disk has failed, the keeper's last report and score must still go.
         await bulletin.publish(report);

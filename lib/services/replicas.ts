@@ -1,7 +1,7 @@
 /** What `ocf:metronome:PostgreSQL` reports about each of its instances. */
 import { recordedId } from '../../cib/cluster/find.js';
 import { primitivesIn } from '../../cib/cluster/model/relations.js';
-import type { Resource } from '../../cib/cluster/model/resource.js';
+import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { type Instance, instancesWithin, isReachable } from '../../cib/cluster/placement/instances.js';
 import { replicaAttributes } from '../../cib/cluster/replica-attributes.js';
 import { groupBy } from '../../cib/order/lists.js';
@@ -17,12 +17,22 @@ export const REPLICA = object({
 });
 export type ReplicaReport = ValueOf<typeof REPLICA>;
 
+const withThisAgent = (resources: readonly Resource[]): Primitive[] =>
+  primitivesIn(resources).filter(({ agent }) => agent.provider === 'metronome' && agent.type === 'PostgreSQL');
+
 /** The instances of each primitive that has this agent, by its id. */
-function databasesIn(resources: readonly Resource[]): Map<string, Instance[]> {
-  const instances = primitivesIn(resources)
-    .filter(({ agent }) => agent.provider === 'metronome' && agent.type === 'PostgreSQL')
-    .flatMap(instancesWithin);
-  return groupBy(instances, ({ primitive }) => recordedId(primitive));
+const databasesIn = (resources: readonly Resource[]): Map<string, Instance[]> =>
+  groupBy(withThisAgent(resources).flatMap(instancesWithin), ({ primitive }) => recordedId(primitive));
+
+/** Also those of the nodes on which the service is stopped, such as a former primary that owes the archive WAL. */
+export function warningsOf(service: Resource): { node: string; warning: string }[] {
+  const ids = [...new Set(withThisAgent([service]).map(recordedId))];
+  return service.cluster.nodes.filter(isReachable).flatMap(({ name: node, attributes }) =>
+    ids.flatMap((id) => {
+      const warning = attributes.get(replicaAttributes(id).warning);
+      return warning ? { node, warning } : [];
+    }),
+  );
 }
 
 const published = ({ primitive, place }: Instance, key: keyof ReturnType<typeof replicaAttributes>) =>

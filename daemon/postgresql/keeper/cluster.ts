@@ -28,7 +28,7 @@ function formatLag(bytes: number): string {
 const ADVICE = ['warning', 'requiredStandbys', 'logicalSlots', 'settings'] as const;
 
 export class Bulletin {
-  /** Published with each standing. */
+  /** Published with each report. */
   advice: { readonly [Name in (typeof ADVICE)[number]]?: string | undefined } = {};
   private readonly names: ReturnType<typeof replicaAttributes>;
   private readonly published = new Map<string, string | undefined>();
@@ -76,7 +76,7 @@ export class Bulletin {
     return found.value;
   }
 
-  /** Without a report, it deletes the last one; without a standing, the public attributes. */
+  /** Without a report, it deletes the last one; without a standing, the state and the score. */
   async publish(report: Report | undefined, standing?: Standing): Promise<void> {
     const { names } = this;
     const now = sinceBoot();
@@ -93,7 +93,7 @@ export class Bulletin {
       [names.reason, standing?.reason?.replaceAll(/\p{Cc}+/gu, ' ').slice(0, MAX_REASON_LENGTH)],
       ...ADVICE.map((key): [string, string | undefined] => [
         names[key],
-        standing && this.advice[key]?.replaceAll(/\p{Cc}+/gu, ' '),
+        this.advice[key]?.replaceAll(/\p{Cc}+/gu, ' '),
       ]),
     ];
     if (now > this.repeatedAt + REPEAT_INTERVAL_MS) {

@@ -50,6 +50,8 @@ export async function archivedTimelines(layout: Layout, configured: SettingReade
 
 const LOST = '.lost';
 
+const range = (names: string[]): string => [...new Set([names[0], names.at(-1)])].join(' to ').replaceAll(LOST, '');
+
 /** A standby would discard the files that it had not archived as a primary. */
 export class Backlog {
   private readonly directory: string;
@@ -65,9 +67,8 @@ export class Backlog {
    * @param hasRoom whether another one may be copied. Otherwise only its name is kept
    */
   async takeOver(configured: SettingReader, hasRoom: () => boolean): Promise<void> {
-    const status = join(directoryOf(this.layout), 'archive_status');
-    const marks = new Set(listDirectory(status));
-    const names = listDirectory(directoryOf(this.layout)).filter((name) => marks.has(`${name}.ready`));
+    const status = this.statusDirectory();
+    const names = this.ready();
     if (names.length === 0 || (await configured('archive_mode')) !== 'on') return;
     mkdirSync(this.directory, { recursive: true });
     syncDirectory(homeOf(this.layout));
@@ -84,6 +85,14 @@ export class Backlog {
       renameSync(join(status, `${name}.ready`), join(status, `${name}.done`));
     }
     syncDirectory(status);
+  }
+
+  private statusDirectory = (): string => join(directoryOf(this.layout), 'archive_status');
+
+  /** The files that the server has marked for its archiver. */
+  private ready(): string[] {
+    const marks = new Set(listDirectory(this.statusDirectory()));
+    return listDirectory(directoryOf(this.layout)).filter((name) => marks.has(`${name}.ready`));
   }
 
   private files = (isLost: boolean): string[] =>
@@ -114,8 +123,13 @@ export class Backlog {
     }
   }
 
+  /** While the resource is stopped here, nothing archives them. */
+  gapWhileStopped(wasPrimary: boolean): string | undefined {
+    const owed = [...this.files(false), ...(wasPrimary ? this.ready() : [])];
+    return owed.length > 0 ? `the archive lacks ${range(owed)} until the resource runs on this node again` : undefined;
+  }
+
   warnings(): string[] {
-    const range = (names: string[]): string => [...new Set([names[0], names.at(-1)])].join(' to ').replaceAll(LOST, '');
     const waiting = this.files(false);
     const lost = this.files(true);
     const cause = this.failed ? `: ${this.failed.error}` : '';

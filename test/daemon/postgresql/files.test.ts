@@ -4,7 +4,8 @@ import t, { type Test } from 'tap';
 import type { Ledger } from '../../../daemon/postgresql/core/view.js';
 import { Disk } from '../../../daemon/postgresql/keeper/disk.js';
 import { copyOwn, moveBack, moveOut } from '../../../daemon/postgresql/keeper/own-files.js';
-import { findLayout } from '../../../daemon/postgresql/layout.js';
+import { findLayout, type Layout } from '../../../daemon/postgresql/layout.js';
+import { Backlog } from '../../../daemon/postgresql/server/archive.js';
 import { replicationSettings } from '../../../daemon/postgresql/server/configuration.js';
 import { slotName } from '../../../daemon/postgresql/server/names.js';
 import { flatten } from '../../../daemon/postgresql/server/user-files.js';
@@ -177,4 +178,18 @@ t.test('a ledger with a replaced database and an unfinished promotion opens', as
   const fixture = join(repository(import.meta.dirname), 'test/golden/stores/postgresql-ledger-1-opening.json');
   copyFileSync(fixture, join(disk.home, 'ledger.json'));
   t.match(disk.ledger(), { replaces: String, opening: { timeline: 3, resumes: true } });
+});
+
+t.test('a stopped former primary names the segments that it owes the archive', async (t) => {
+  const datadir = put(join(t.testdir(), 'data'), {
+    'pg_wal/04': '',
+    'pg_wal/05': '',
+    'pg_wal/06': '',
+    'pg_wal/archive_status/04.done': '',
+    'pg_wal/archive_status/05.ready': '',
+    'pg_wal/archive_status/06.ready': '',
+  });
+  const backlog = new Backlog({ datadir } as Layout);
+  t.match(backlog.gapWhileStopped(true), 'the archive lacks 05 to 06 until');
+  t.equal(backlog.gapWhileStopped(false), undefined, "a standby's marks are no gap");
 });

@@ -519,6 +519,10 @@ export const BROKEN: Broken = {
     { ...REPLICA, transient: { n1: { 'web-state': 'streaming', 'web-warning': 'settings await a restart: port' } } },
     'replica-warning',
   ],
+  'a stopped former primary that owes the archive WAL': [
+    { ...REPLICA, transient: { n1: { 'web-state': 'primary' }, n2: { 'web-warning': 'the archive lacks 05' } } },
+    'replica-warning',
+  ],
   'a primary with logical slots': [
     { ...REPLICA, transient: { n1: { 'web-state': 'primary', 'web-logical-slots': 'audit' } } },
     'replica-slots-lost',
