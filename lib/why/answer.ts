@@ -11,6 +11,7 @@ import { fencingHistory } from '../history/live/failed-fencing.js';
 import { QUOTE_TIMEOUT_MS, searchNode } from '../history/live/search.js';
 import type { ActionRecord } from '../os/logging/event-search.js';
 import type { Explanation } from '../services/explain/explanation.js';
+import { isLimitedByDefault } from '../services/explain/obstacles.js';
 import { type Subject, subjectNamed } from '../services/explain/subject.js';
 import { changeBehind } from './change.js';
 import { explain } from './explain.js';
@@ -57,7 +58,11 @@ export async function answerWhy(context: Context, cluster: PresentCluster, quest
   const logged = await loggedFailures(context, explanation);
   const { change, undo } = await changeBehind({ cluster, explanation, journal, onset: onset?.time, logged, secret });
   // A start or the end of a standby says more than an undo. After a cleanup alone, the resource would fail again.
-  const isUndoBetter = !explanation.remedy?.isRoutine || explanation.failures.some(({ isCause }) => isCause);
+  // A default has stopped the other resources too.
+  const isUndoBetter =
+    !explanation.remedy?.isRoutine ||
+    explanation.failures.some(({ isCause }) => isCause) ||
+    subject.primitives.some(isLimitedByDefault);
   // It ran until that change, whose restart has overwritten the record of its stop.
   if (since && change?.isCause && follows(Date.parse(change.time), onset.time)) since.since.isExact = true;
   return { ...explanation, ...since, ...(change && { change }), ...(undo && isUndoBetter && { remedy: undo }) };

@@ -57,6 +57,8 @@ function headline(explanation: Explanation, now: number): string {
   const verdict = verdictOf(explanation);
   const nodesOf = (all: typeof standings): string =>
     firstOf([...new Set(all.flatMap(({ activeOn }) => activeOn))].sort(), MAX_NAMES);
+  if (state === 'failed' && obstacles.some(({ kind }) => kind === 'blocked'))
+    return `${resource} has failed, and is blocked on ${nodesOf(standings)}.`;
   const promoted = nodesOf(standings.filter(({ role }) => role === 'Promoted'));
   if (verdict !== `${resource} is running.`) return verdict;
   return `${resource} is running on ${nodesOf(standings)}${promoted && `, promoted on ${promoted}`}.`;
@@ -73,7 +75,8 @@ function failureText({ resource, operation, nodes, error, time, failCount, isCau
 function placementLines({ nodes, standings, runs, missing, tie, node }: Explanation): string[] {
   const promoted = standings.flatMap(({ next }) => (next?.role === 'Promoted' ? next.node : []));
   const chosen = nodes.filter((each) => (promoted.length > 0 ? promoted.includes(each.node) : each.chosen));
-  if (chosen.length !== 1 || missing.length > 0) return [];
+  // An unmanaged resource stays where it is, whatever its score.
+  if (chosen.length !== 1 || missing.length > 0 || (chosen[0]?.score ?? 0) <= -INFINITY_SCORE) return [];
   const scoreLine = (account: NodeAccount): string => {
     const { score, contributions } = (promoted.length > 0 && account.promotion) || account;
     const parts = [

@@ -150,3 +150,9 @@ t.test('a stop has its time and its change, and a start ends it', async (t) => {
     /^shop is stopped since \S+ \((9|10)m\)\.\n.*^After: .*just before.*^Fix: +crm resource start shop$/ms,
   );
 });
+
+t.test('a default that has stopped everything is named, with its undo', async (t) => {
+  const call = await Call.begin(t);
+  await call.crm('configure rsc_defaults target-role=Stopped');
+  t.match((await call.why()).text, /is Stopped, by rsc_defaults\n.*^Fix: +crm cib undo/ms);
+});

@@ -7,7 +7,9 @@ import type { Element } from '../../xml/element.js';
 import { hasManagedResource } from '../fence.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
+import { primitivesOf } from '../model/relations.js';
 import { isControllerOnline, isMember } from '../node-state.js';
+import { isDisabled } from '../target-role.js';
 import { unblockRemedy } from './alone.js';
 import { delaysOf } from './operations.js';
 import { timing, type Wait } from './wait.js';
@@ -97,16 +99,24 @@ const managesNothing = (cluster: Cluster): boolean =>
 /** The DC reports a request only after a few seconds, and Pacemaker's never does. */
 const UNREPORTED = 'The DC has not reported a fencing request.';
 
+/** Undefined unless every fence device is disabled. */
+function enablingStep(cluster: Cluster, program: string): string | undefined {
+  const devices = primitivesOf(cluster).filter(({ fenceDevice, removed }) => fenceDevice && !removed);
+  if (devices.length === 0 || !devices.every(isDisabled)) return undefined;
+  const ids = [...new Set(devices.map(({ xml }) => xml.id))].join(' ');
+  return `Start the disabled fence device with \`${program === 'pcs' ? 'pcs stonith enable' : 'crm resource start'} ${ids}\``;
+}
+
 function fencingWait(cluster: Cluster, node: Node, notice: DelayNotice | undefined, program: string): Wait {
   const { name } = node;
   const { haveFencing, quorate, options, run } = cluster;
   const lacksQuorum = !quorate && options.noQuorumPolicy !== 'ignore' && !node.online;
-  const history = `See \`stonith_admin --history ${name} --verbose\``;
+  const deviceStep = enablingStep(cluster, program) ?? `See \`stonith_admin --history ${name} --verbose\``;
   const [missing, state, step] = !haveFencing
     ? [`a device to fence ${name}`, 'No fence device is configured.', 'Configure one']
     : lacksQuorum
       ? [`quorum to fence ${name}`, 'Fencing needs quorum.', 'Restore quorum']
-      : [`${name}, which needs fencing`, notice ? attemptsText(cluster, notice) : UNREPORTED, history];
+      : [`${name}, which needs fencing`, notice ? attemptsText(cluster, notice) : UNREPORTED, deviceStep];
   return {
     kind: 'fencing',
     subject: notice ? `fencing of ${name}` : missing,

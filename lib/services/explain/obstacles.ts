@@ -9,9 +9,10 @@ import { Role, roleName } from '../../../cib/cluster/model/role.js';
 import { operationsOn } from '../../../cib/cluster/placement/instances.js';
 import { missingTickets } from '../../../cib/cluster/placement/services.js';
 import { lacksQuorum } from '../../../cib/cluster/quorum.js';
-import { targetRole } from '../../../cib/cluster/target-role.js';
+import { isDisabled, targetRole } from '../../../cib/cluster/target-role.js';
 import { runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
 import { memoized } from '../../../cib/order/memo.js';
+import type { Element } from '../../../cib/xml/element.js';
 import { latestAction } from '../../scheduler/actions/find.js';
 import { isAvailable } from '../../scheduler/assignment/nodes.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
@@ -122,13 +123,22 @@ function* deadlocks(cluster: Cluster, primitives: readonly Primitive[]): Iterabl
   if (isStalled) yield { kind: 'ordering', text: stall.text };
 }
 
+/** Whether only the defaults set its target-role. */
+export function isLimitedByDefault(primitive: Primitive): boolean {
+  const setsRole = (owner: Element | undefined): boolean =>
+    owner?.elements('meta_attributes').some((set) => set.some((pair) => pair.get('name') === 'target-role')) === true;
+  const defaults = primitive.cluster.cib.child('configuration')?.child('rsc_defaults');
+  return isDisabled(primitive) && setsRole(defaults) && ![...withAncestors(primitive)].some(({ xml }) => setsRole(xml));
+}
+
 function* ownObstacles(primitive: Primitive): IterableIterator<Obstacle> {
   const { id, managed, blocked, maintenance, removed, meta, activeNodes, cluster } = primitive;
   const limit = targetRole(primitive);
   if (limit === Role.stopped || limit === Role.unpromoted) {
     const role = limit === Role.stopped ? 'Stopped' : meta.get('target-role');
     const source = [...withAncestors(primitive)].findLast((each) => targetRole(each) === limit) ?? primitive;
-    const origin = source === primitive ? '' : `, as is that of ${source.xml.id}`;
+    const inherited = source === primitive ? '' : `, as is that of ${source.xml.id}`;
+    const origin = isLimitedByDefault(primitive) ? ', by rsc_defaults' : inherited;
     yield { kind: 'target-role', resource: id, text: `target-role of ${id} is ${role}${origin}` };
   }
   if (removed) yield { kind: 'removed', resource: id, text: removedText(primitive) };

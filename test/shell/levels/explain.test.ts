@@ -50,3 +50,16 @@ t.test('audit', async (t) => {
     {},
   ]);
 });
+
+t.test('why advises starting a disabled fence device before confirming a lost node', async (t) => {
+  const device = `<primitive id="power" class="stonith" type="fence_dummy"><meta_attributes id="m"><nvpair id="m-1" name="target-role" value="Stopped"/></meta_attributes></primitive>`;
+  const cib = UP.replace('name="stonith-enabled" value="false"', 'name="stonith-enabled" value="true"')
+    .replace('<resources>', `<resources>${device}`)
+    .replace(
+      'uname="beta" in_ccm="true" crmd="online" join="member"',
+      'uname="beta" in_ccm="false" crmd="offline" join="down"',
+    );
+  const { run, output } = bench(t.testdir(), { cib, now: NOW });
+  await run('resource why vip');
+  t.match(output(), 'Start the disabled fence device with `crm resource start power`, or power beta off');
+});
