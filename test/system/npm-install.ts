@@ -1,4 +1,4 @@
-/** Both npm routes of docs/install.md give a `crm` whose labs work, and the library, outside the checkout. */
+/** Both npm routes of docs/install-reference.md give a `crm` whose labs work, and the library, outside the checkout. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -72,7 +72,8 @@ export interface RunOptions {
   /** Read the history of absent nodes even if fencing is disabled. */
   readonly allHistories?: boolean;
   /**
-   * Apply the rules by which metronome's transitions differ from Pacemaker's (docs/design/controller.md). A live
+   * Apply the rules by which metronome's transitions differ from Pacemaker's (docs/design/controller-hazards.md).
+   * A live
    * cluster always does. The default is whether a metronome DC has written the CIB.
    */
   readonly safeguards?: boolean | undefined;

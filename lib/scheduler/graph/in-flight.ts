@@ -1,6 +1,6 @@
 /**
  * Removes from the graph what must wait for an operation in flight. The result of that operation starts the next
- * transition. docs/design/controller.md has the rule, and why it is safe.
+ * transition. docs/design/running-actions.md has the rule, and why it is safe.
  */
 import { recheckBy } from '../../../cib/cluster/context.js';
 import { awaitedOperations, describeOperation } from '../../../cib/cluster/history/in-flight.js';
