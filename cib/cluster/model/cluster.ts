@@ -73,8 +73,7 @@ export interface RunOptions {
   readonly allHistories?: boolean;
   /**
    * Apply the rules by which metronome's transitions differ from Pacemaker's (docs/design/controller-hazards.md).
-   * A live
-   * cluster always does. The default is whether a metronome DC has written the CIB.
+   * A live cluster always does. The default is whether a metronome DC has written the CIB.
    */
   readonly safeguards?: boolean | undefined;
   /** List the destinations even without the safeguards, for a CIB that no DC has written. */
