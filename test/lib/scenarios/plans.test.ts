@@ -204,7 +204,7 @@ t.test('the end of maintenance mode is not the whole cause', async (t) => {
     ['configure location off g -inf: node1', /Move +a .* \(maintenance-mode is false; location constraint off\)/],
     ['configure location to g 50: node3', /Move +a .* \(maintenance-mode is false; location constraint to\)/],
     ['resource stop b', /Stop +b on node1 \(maintenance-mode is false; target-role is Stopped\)/],
-    ['resource param b set x 2', /Restart +b on node1 \(maintenance-mode is false; resource definition change\)/],
+    ['resource param b set x 2', /Restart +b on node1 \(maintenance-mode is false; its definition has changed\)/],
   ] as const) {
     rewrite(cluster, /.*/s, suspended);
     await cluster.step(edit);

@@ -137,14 +137,13 @@ t.test('an unnamed shadow copy is deleted on leaving it', async (t) => {
   t.notOk(existsSync(join(directory, `shadow.${name}`)));
 });
 
-t.test('edits that were staged on an unnamed copy need a commit, and such a copy is deleted at the exit', async (t) => {
+t.test('the commit of an unnamed copy takes its staged edits along, and such a copy is deleted at the exit', async (t) => {
   const directory = t.testdir();
   const { run, session, saved, output } = bench(directory);
   for (const line of ['cib new', 'configure', 'primitive a Dummy', 'commit', 'primitive b Dummy', 'cib commit', 'up'])
     t.ok(await run(line), line);
-  t.match(output(), /the staged edits were not committed/);
-  t.match(saved(), 'id="a"');
-  t.notMatch(saved(), 'id="b"');
+  t.notMatch(output(), /WARNING|ERROR/);
+  t.match(saved(), /id="a".*id="b"/s);
   await run('cib new');
   const file = join(directory, `shadow.${session.env['CIB_shadow']}`);
   t.ok(existsSync(file));
