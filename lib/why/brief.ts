@@ -152,7 +152,7 @@ export function briefText(explanation: Explanation, now: number): string {
       lines: changeLines(explanation, now),
       least: change?.isCause ? 2 : 1,
     },
-    { label: isWell ? 'To move' : 'Fix', lines: fixLines(explanation), least: 2 },
+    { label: isWell && explanation.remedy ? 'To move' : 'Fix', lines: fixLines(explanation), least: 2 },
     { label: 'More', lines: [more.filter(Boolean).join('; ')], least: 1 },
   ];
   // Comments and exit reasons must not control the terminal.

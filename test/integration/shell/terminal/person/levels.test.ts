@@ -62,7 +62,7 @@ for (const size of SIZES) {
     t.match(await run('stop alpha'), 'use `crm cluster stop` or `crm lab stop` or `crm resource stop`');
     await terminal.dialogue([`configure${ENTER}`, CONFIGURE], [`primitive x Thing ip=1${ENTER}`, CONFIGURE]);
     t.match(await run('status'), 'Node List:');
-    t.match(await run('why vip'), /^vip is running/);
+    t.match(await run('why vip'), /^With the staged edits, vip is running/);
     t.equal(await run('locate vip'), 'resource vip is running on: alpha');
     await run('resource unmanage vip');
     t.match(person.saved, 'is-managed');
