@@ -155,12 +155,12 @@ t.test('a rename that leaves no trace is known from the record of a copy, and fr
 t.test('an undo shows what it reverts, and asks if the history has several changes as one', async (t) => {
   const { type, session } = await operator(t, { rows: 50, answers: [false, false] });
   await crm('configure set a.x 2');
-  t.match(await type('cib undo'), /- params x=2\n +\+ params x=1\nUndo the last change, /);
+  t.match(await type('cib undo'), /- params x=2\n +\+ params x=1\nNothing will .*\nUndo the last change, /);
   const client = (await session.cib()) as LiveClient;
   const history = client.history.bind(client);
   client.history = async (range) => (await history(range)).map((entry) => ({ ...entry, revisions: 10 }));
   const [revision] = /\d+\.\d+\.0/.exec(await crm('cib log 1')) ?? [];
-  t.match(await type(`cib undo ${revision}`), /reverts 10 changes.*x=1\nUndo all 10 changes/s);
+  t.match(await type(`cib undo ${revision}`), /reverts 10 changes.*x=1\nNothing will .*\nUndo all 10 changes/s);
   t.match(await show('a'), 'x=2');
   await type(`cib undo ${revision} force`);
   t.match(await show('a'), 'x=1');
