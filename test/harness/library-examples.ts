@@ -56,9 +56,9 @@ async function runExamples(t: Test, project: Project, runtime: string, fault: re
 export async function testExamples(t: Test, project: Project): Promise<void> {
   cpSync(join(ROOT, 'examples', 'library'), project.cwd, { recursive: true });
   checkTypes(t, project.cwd);
-  // A lab's node returns within a second, and the services would move back before the example has seen them.
-  const sticky = ['crm', 'configure', 'rsc_defaults', 'resource-stickiness=100'];
-  t.match(await startInLab(project, 'sh', 'node1', ...sticky).ended, { status: 0 });
+  // A lab's node reboots within a second, and could get its services back before any has started elsewhere.
+  const staysOff = ['crm', 'configure', 'property', 'fencing-action=off'];
+  t.match(await startInLab(project, 'sh', 'node1', ...staysOff).ended, { status: 0 });
   await t.test('on Bun', (t) => runExamples(t, project, RUNTIMES.bun, ['node', 'standby', 'node3']));
   await t.test('on Node.js', (t) => runExamples(t, project, RUNTIMES.node, ['node', 'fence', 'node2']));
 }
