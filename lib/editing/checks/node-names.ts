@@ -1,5 +1,7 @@
 /** Mistyped node names, where they silently leave a node without its ban, its fence device or its first primary. */
+
 import { namesOf } from '../../../cib/references/names.js';
+import { settingsOf } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { editDistance } from '../../command/suggest.js';
 import { isInCorosync } from '../../corosync/listed.js';
@@ -35,11 +37,13 @@ const namesIn = (pair: Element): string[] =>
 /** A device may also list hosts outside the cluster, so only a resemblance is reported. */
 export function checkNodeParameters({ id, element }: ConfiguredObject, scope: ObjectScope): CheckFinding[] {
   const pairs = element.elements('instance_attributes').flatMap((set) => set.elements('nvpair'));
+  const takesEffect = (pair: Element): boolean =>
+    settingsOf(element, 'instance_attributes').reachable.some((each) => each.pair === pair);
   return pairs.flatMap((pair) => {
     const names = namesIn(pair);
     return names.flatMap((name) => {
       const near = scope.workspace.isNode(name) ? undefined : resemblance(name, scope, names);
-      if (!near) return [];
+      if (!near || !takesEffect(pair)) return [];
       const found = findingOn(id, 'node-unknown', `${pair.get('name')} names ${name}, which is not a node`);
       const typo = near.isTypo && ({ level: 'error', ...didYouMean(near.node) } as const);
       return { ...found, word: name, after: [pair.get('name')], isIncomplete: true, ...typo };

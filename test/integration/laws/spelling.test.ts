@@ -18,6 +18,7 @@ t.test('the scheduler reads every spelling alike', async (t) => {
 t.test('lines that a quick run does not draw', async (t) => {
   for (const [line, spelling] of [
     ['crm configure modgroup web add ipmi', 'a shared pair'],
+    ['crm configure verify', 'an overridden set'],
     ['crm_resource --get-parameter promoted-max --meta --resource db', 'a former name'],
     ['crm_resource --get-parameter promoted-max --meta --resource db-clone', 'a former name'],
   ] as const)
