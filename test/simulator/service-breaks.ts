@@ -9,7 +9,7 @@ export const SERVICE_BREAKS: readonly Break[] = [
     from: 'if (unseen.length > 0)',
     to: 'if (false)',
     violation: /^wrong state: \w+ is called (?:down|stopped), but runs/,
-    seed: 5,
+    seed: 18,
     isQuick: true,
   },
   {
