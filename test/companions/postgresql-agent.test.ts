@@ -265,8 +265,10 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     const primary = await complete();
     void crm('lab', 'sh', primary, 'sh', '-c', psql('SELECT pg_sleep(600)'));
     await until(primary, psql('SELECT wait_event FROM pg_stat_activity'), /PgSleep/);
-    await run(primary, `kill -TERM $(${POSTMASTER})`);
-    await until(primary, 'crm_mon -1', /the server is shutting down/);
+    const server = (await run(primary, POSTMASTER)).trim();
+    await run(primary, `kill -TERM ${server}`);
+    // Its score can get it demoted before a monitor has failed.
+    await until(primary, `test -e /proc/${server} || ${LOG}`, /metronome: failed: the server is shutting down/);
     await run(primary, 'crm_resource --wait; crm resource cleanup pgsql');
     await assertAllRows(t, await complete());
   },
