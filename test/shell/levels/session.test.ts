@@ -137,19 +137,22 @@ t.test('an unnamed shadow copy is deleted on leaving it', async (t) => {
   t.notOk(existsSync(join(directory, `shadow.${name}`)));
 });
 
-t.test('the commit of an unnamed copy takes its staged edits along, and such a copy is deleted at the exit', async (t) => {
-  const directory = t.testdir();
-  const { run, session, saved, output } = bench(directory);
-  for (const line of ['cib new', 'configure', 'primitive a Dummy', 'commit', 'primitive b Dummy', 'cib commit', 'up'])
-    t.ok(await run(line), line);
-  t.notMatch(output(), /WARNING|ERROR/);
-  t.match(saved(), /id="a".*id="b"/s);
-  await run('cib new');
-  const file = join(directory, `shadow.${session.env['CIB_shadow']}`);
-  t.ok(existsSync(file));
-  await session.close();
-  t.notOk(existsSync(file));
-});
+t.test(
+  'the commit of an unnamed copy takes its staged edits along, and such a copy is deleted at the exit',
+  async (t) => {
+    const directory = t.testdir();
+    const { run, session, saved, output } = bench(directory);
+    for (const line of ['cib new', 'configure', 'primitive a Dummy', 'commit', 'primitive b Dummy', 'cib commit', 'up'])
+      t.ok(await run(line), line);
+    t.notMatch(output(), /WARNING|ERROR/);
+    t.match(saved(), /id="a".*id="b"/s);
+    await run('cib new');
+    const file = join(directory, `shadow.${session.env['CIB_shadow']}`);
+    t.ok(existsSync(file));
+    await session.close();
+    t.notOk(existsSync(file));
+  },
+);
 
 t.test('an unnamed empty copy stays at the exit only if it was edited', async (t) => {
   for (const edits of [[], ['configure property stonith-enabled=false']]) {
