@@ -60,7 +60,9 @@ const RECIPES: Readonly<Record<string, Shipped>> = {
   'drbd-nfs': { crm: statementsOf('drbd-nfs') + POWER, nodes: 2 },
   galera: { crm: statementsOf('galera') + POWER },
   gfs2: { crm: statementsOf('gfs2') + DELAYED_POWER, nodes: 2, mistake: 'modgroup storage remove dlm' },
-  postgresql: { crm: statementsOf('postgresql') + POWER },
+  // The address for reading is optional, so it has a file of its own.
+  postgresql: { crm: statementsOf('postgresql').replace(/^.*vip-read.*\n/gm, '') + POWER },
+  'postgresql-read': { crm: statementsOf('postgresql').replace(/^.*\bvip[ :].*\n/gm, '') + POWER },
 };
 
 const FILES: [string, Shipped][] = [
