@@ -213,9 +213,14 @@ class ViewsRun extends Shop {
       const whys = await new Reader(this.site, this.client, this.home).why(this.lackingIn(service));
       const named = whys.flatMap(namedBy);
       for (const reason of excuse.split('; ')) {
-        const isNamed = ({ kind, resource }: Named): boolean =>
-          kind === 'ticket' ? reason.startsWith('ticket') : kind === 'disabled' && reason === `${resource} is disabled`;
-        assert(named.some(isNamed), `views differ on the cause: only ${option} says that ${reason}`);
+        const isNamed = ({ kind, resource, subject }: Named): boolean =>
+          kind === 'ticket'
+            ? reason.startsWith('ticket')
+            : kind === 'disabled' && [resource, subject].some((id) => reason === `${id} is disabled`);
+        assert(
+          named.some(isNamed),
+          `views differ on the cause: only ${option} says that ${reason}: ${JSON.stringify(named)}`,
+        );
       }
     }
     assert(new Set(statuses.map(Boolean)).size < 2, `views differ: -w and --follow give ${statuses}`);
