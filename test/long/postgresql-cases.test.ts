@@ -24,7 +24,7 @@ import {
 import { Database } from './postgresql/database.js';
 import { Lab, NODES } from './postgresql/lab.js';
 
-const CASES_PER_LAB = 5;
+const CASES_PER_LAB = 7;
 const FIRST_PORT = 6000;
 const HEALTH_TIMEOUT_MS = 60_000;
 

@@ -35,10 +35,11 @@ const writer = postgresqlWriter();
 const HEALTH = 'crm cluster health --cib-only';
 
 async function nameTrueData(hosts: DebianHosts): Promise<void> {
-  const command = /crm node status-attr node1 set \S+ \S+/;
-  const description = await hosts.until('node1', 'crm describe pgsql', command);
-  await hosts.run('node1', command.exec(description)?.[0] as string);
-  await followManual(hosts, PAGE, 'Name the true data');
+  const [show, ...rest] = blocksOf(PAGE, 'Name the true data');
+  const command = /accept a loss: (.*)/;
+  const reason = await hosts.until('node1', show.script, command);
+  await hosts.run('node1', command.exec(reason)?.[1] as string);
+  for (const block of rest) await runBlock(hosts, block);
   await waitForReplication(hosts);
 }
 

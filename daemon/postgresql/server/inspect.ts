@@ -7,8 +7,11 @@ const QUERY_TIMEOUT_MS = 2000;
 /** These name the node or its role, or have a default that depends on its disk. */
 const OWN_SETTINGS = [
   'cluster_name',
+  'default_transaction_read_only',
   'listen_addresses',
   'max_slot_wal_keep_size',
+  'max_standby_archive_delay',
+  'max_standby_streaming_delay',
   'port',
   'primary_conninfo',
   'primary_slot_name',
