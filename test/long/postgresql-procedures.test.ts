@@ -20,16 +20,22 @@ import {
 import { runStages, type Stage } from '../harness/debian/scenario.js';
 
 const READ_ADDRESS = '192.168.1.101';
-const NEW_PROGRAMS = '/usr/lib/postgresql/17';
+const OLD_PROGRAMS = '/usr/lib/postgresql/15';
 
-/** Debian 12 has only PostgreSQL 15. This build stands in for the package, and its psql gets Debian's socket directory. */
-const FETCH = `micromamba create --yes --quiet --prefix "$PWD/17" --relocate-prefix ${NEW_PROGRAMS} --always-copy \\
-  --override-channels --channel conda-forge postgresql=17
-mv 17/bin/psql 17/bin/psql.real
-printf '#!/bin/sh\\nPGHOST=\${PGHOST:-/run/postgresql} exec "$0.real" "$@"\\n' > 17/bin/psql
-chmod 755 17/bin/psql`;
+/**
+ * Debian 13 has only PostgreSQL 17, so this build stands in for the package of 15. The other way round, the new server
+ * could be an older release than the old one, and reject its dump.
+ */
+const FETCH = `micromamba create --yes --quiet --prefix "$PWD/15" --relocate-prefix ${OLD_PROGRAMS} --always-copy \\
+  --override-channels --channel conda-forge postgresql=15`;
 
-const fetchNewVersion = (): string => join(cachedDirectory('postgresql-17', FETCH), '17');
+const fetchOldVersion = (): string => join(cachedDirectory('postgresql-15', FETCH), '15');
+
+async function installOldVersion(hosts: DebianHosts): Promise<void> {
+  execFileSync('cp', ['-a', fetchOldVersion(), '/run/shared-volume']);
+  const install = `pg_dropcluster --stop 17 main; cp -a /mnt/shared/15 ${OLD_PROGRAMS}; pg_createcluster 15 main`;
+  await hosts.each((host) => hosts.run(host, install));
+}
 
 const writer = postgresqlWriter();
 const HEALTH = 'crm cluster health --cib-only';
@@ -57,6 +63,7 @@ async function awaitArchive(hosts: DebianHosts, primary: string, version: number
 
 const STAGES: Record<string, Stage> = {
   async 'an address for reading is on a standby, or else on the primary'(t, hosts) {
+    await installOldVersion(hosts);
     await setUpPostgresql(hosts);
     await followManual(hosts, PAGE, 'Read from a standby');
     await hosts.until('node1', 'crm_mon -1', /vip-read.*Started node[23]/);
@@ -142,8 +149,7 @@ const STAGES: Record<string, Stage> = {
 
   async 'an upgrade from 15 to 17'(t, hosts) {
     const before = await query(DATABASE_ADDRESS, 'SELECT count(*) FROM writes');
-    execFileSync('sh', ['-ec', 'mkdir /run/shared-volume/17; cp -a "$0"/. /run/shared-volume/17', fetchNewVersion()]);
-    await hosts.each((host) => hosts.run(host, `cp -a /mnt/shared/17 ${NEW_PROGRAMS}; pg_createcluster 17 main`));
+    await hosts.each((host) => hosts.run(host, 'pg_createcluster 17 main'));
     await followManual(hosts, PAGE, 'Upgrade to a new major version');
     await nameTrueData(hosts);
     for (const host of hosts.names) t.match(await hosts.run(host, psql('SHOW server_version')), /^17\./m);
@@ -161,8 +167,8 @@ const STAGES: Record<string, Stage> = {
   'the health check finds no error': assertHealthy,
 };
 
-if (process.env['DEBIAN_RELEASE']) t.plan(0, 'the recipe upgrades from the PostgreSQL of Debian 12');
-else if (withDebianHosts(POSTGRESQL_PACKAGES, fetchNewVersion, ['micromamba']))
+process.env['DEBIAN_RELEASE'] = 'trixie';
+if (withDebianHosts(POSTGRESQL_PACKAGES, fetchOldVersion, ['micromamba']))
   t.test('a year with PostgreSQL', (t) => {
     t.teardown(() => writer.stop());
     return runStages(t, { count: 3, packages: POSTGRESQL_PACKAGES }, STAGES);
