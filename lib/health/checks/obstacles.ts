@@ -3,7 +3,7 @@
 import { failures } from '../../../cib/cluster/failcounts.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { bundleOf, primitivesOf, printableId, withinAll } from '../../../cib/cluster/model/relations.js';
+import { bundleOf, primitivesOf, printableId, topResource, withinAll } from '../../../cib/cluster/model/relations.js';
 import { faultText, remedyText, secretFaults } from '../../../cib/cluster/secret-faults.js';
 import { INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
 import { isTrue } from '../../../cib/options/boolean.js';
@@ -11,6 +11,8 @@ import { isRelocation } from '../../../cib/references/relocation.js';
 import { resourceView, transientAttributes } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { crm, setProperty } from '../../protection/fixes.js';
+import { accountOf } from '../../services/account.js';
+import { missingIn } from '../../services/down.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { configuredId, guestContainerOf, hostsOf } from '../survey.js';
 
@@ -82,16 +84,15 @@ function* failCounts(cluster: Cluster): Iterable<Obstacle> {
       const { failCount } = failures(primitive, node, { effective: true });
       if (failCount < primitive.migrationThreshold) continue;
       const count = failCount >= INFINITY_SCORE ? 'INFINITY' : failCount;
+      const text = `cannot run ${resource}: its fail count (${count}) has reached migration-threshold; correct the error before a cleanup`;
+      const id = bundleOf(primitive)?.id ?? resource;
+      // A cleanup would repeat the failed action at once. `why` knows whether a change is to be undone instead.
+      const isDown = missingIn(accountOf([topResource(primitive)])).length > 0;
+      const remedy = isDown
+        ? { inspect: crm('resource', 'why', id) }
+        : { fix: crm('resource', 'cleanup', id, node.name) };
       yield {
-        finding: finding(
-          'fail-count',
-          `cannot run ${resource}: its fail count (${count}) has reached migration-threshold`,
-          {
-            node: node.name,
-            resource,
-            fix: crm('resource', 'cleanup', bundleOf(primitive)?.id ?? resource, node.name),
-          },
-        ),
+        finding: finding('fail-count', text, { node: node.name, resource, ...remedy }),
         name: `the fail count of ${resource} on ${node.name}`,
         matches: (element) =>
           element.get('name')?.split(/[:#]/)[0] === `fail-count-${resource}` && isOfNode(element, node),

@@ -1,5 +1,6 @@
 /** Health and audit report the present state of services, not that after the pending transition. */
 import t from 'tap';
+import { obstaclesIn } from '../../../lib/health/checks/obstacles.js';
 import { checkServices } from '../../../lib/health/checks/services.js';
 import { existingFaults } from '../../../lib/prediction/audit.js';
 import { baseline } from '../../../lib/prediction/engine/predict.js';
@@ -88,4 +89,18 @@ t.test('a prediction would hide a failure, so the type checker rejects it', asyn
   t.same([...checkServices(idle.cluster, idle)], []);
   // @ts-expect-error
   t.same([...checkServices(schedule(idle.cib, idle.run), idle)], []);
+});
+
+t.test('a cleanup is no fix for a service that its failures keep down', async (t) => {
+  const findingsAfter = (nodes: readonly string[], active: Record<string, string>) => {
+    const operations = nodes.flatMap((node): Operation[] => [
+      ['db', 'start', node, 1],
+      ['db', 'stop', node, 0],
+    ]);
+    const transient = Object.fromEntries(nodes.map((node) => [node, { 'fail-count-db#start_0': 'INFINITY' }]));
+    return obstaclesIn(scheduled({ ...BASE, active, operations, transient })).map(({ finding }) => finding);
+  };
+  const everywhere = findingsAfter(['n1', 'n2', 'n3'], {}).map(({ fix, inspect }) => [fix, inspect]);
+  t.same(everywhere, Array(3).fill([undefined, 'crm resource why db']));
+  t.match(findingsAfter(['n2'], { db: 'n1' }), [{ text: /correct the error/, fix: 'crm resource cleanup db n2' }]);
 });
