@@ -208,6 +208,7 @@ export class Follower {
       ...this.summary(verdict),
       ...balanceOf(expected, cluster),
       ...(isBroken && this.undo && { undo: this.undo }),
+      ...(verdict === 'elsewhere' && judgement.isDeferred && { deferred: true }),
       ...(outages.length > 0 && { outages: idsOf(outages) }),
       ...(waiting.length > 0 && { waits: waitsOf(waiting, cluster) }),
       ...(expected.probed.size > 0 && { found: foundByProbes(expected.before, probes) }),

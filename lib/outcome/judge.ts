@@ -41,6 +41,8 @@ export interface Judgement extends Attribution, Unmet {
   readonly awaitsAgent: boolean;
   readonly problems: readonly string[];
   readonly deviations: readonly string[];
+  /** The only deviations are starts that wait for an operator's next step. */
+  readonly isDeferred: boolean;
 }
 
 const RECONFIGURED = 'the configuration was changed again meanwhile (see `crm cib log`)';
@@ -206,6 +208,8 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
       ...(deviations.length > 0 ? deviations : texts(false)),
       ...surprises.map((id) => `${id} was interrupted, which the plan did not foresee`),
     ],
+    isDeferred:
+      deviations.length + surprises.length === 0 && missed.length > 0 && missed.every((each) => each.isDeferred),
   };
 }
 
@@ -220,10 +224,10 @@ function judgeGoal(
   expected: Expectation,
   goal: Goal,
   cluster: Cluster,
-): { text: string; isFailure: boolean; parts: Demand[] } | undefined {
+): { text: string; isFailure: boolean; isDeferred: boolean; parts: Demand[] } | undefined {
   const miss = missOf(cluster, goal);
   if (!miss) return undefined;
-  if (miss.isDeferred) return { text: miss.text, isFailure: false, parts: [] };
+  if (miss.isDeferred) return { ...miss, isFailure: false, parts: [] };
   const parts = goal.kind === 'start' ? enabledParts(cluster, goal.id).map(toRun) : [];
   const { outages, waiting } = unmet(cluster, parts, laterChanges(expected, cluster), []);
   const isWithdrawn =
@@ -232,5 +236,5 @@ function judgeGoal(
     outages.length === 0 &&
     waiting.every(({ isRequested }) => isRequested);
   const text = 'id' in goal ? `${miss.text} (see \`crm resource why ${goal.id}\`)` : miss.text;
-  return { text, isFailure: !isWithdrawn, parts };
+  return { text, isFailure: !isWithdrawn, isDeferred: false, parts };
 }

@@ -2,6 +2,7 @@
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { findNode } from '../../cib/cluster/nodes.js';
+import { lacksQuorum } from '../../cib/cluster/quorum.js';
 import { causeLines } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
 import { played } from '../services/copy.js';
@@ -36,6 +37,8 @@ export function missOf(cluster: Cluster, goal: Goal): { text: string; isDeferred
     const reasons = new Set(waiting.flatMap(({ lifts }) => lifts.map(({ text }) => text)));
     return { text: `${problem} yet: ${[...reasons].join('; ')}`, isDeferred: true };
   }
+  if ((goal.kind === 'start' || goal.kind === 'promote') && lacksQuorum(cluster))
+    return { text: `${problem}; the cluster has no quorum`, isDeferred: false };
   const target = goal.kind === 'move' && findNode(cluster, goal.node);
   const [cause] = target ? causeLines(causesOf(cluster, goal.id, target.name).filter(({ node }) => node)) : [];
   return { text: cause ? `${problem}; ${cause}` : problem, isDeferred: false };

@@ -55,6 +55,7 @@ export const OUTCOME_OUTPUT = object(
     failures: actions('The failures that count against the change'),
     problems: list('problem', text(), 'What does not run, or what the cluster is still waiting for'),
     deviations: list('deviation', text(), 'Other differences from the plan, and what else happened meanwhile'),
+    deferred: maybe(flag('With `elsewhere`: nothing has moved unplanned, but a start has to wait')),
     waits: maybe(list('wait', WAIT, 'What is down, and is excused')),
     found: maybe(
       list('state', text(), 'After a cleanup or refresh: what the probes found, if the cluster had recorded otherwise'),
@@ -156,14 +157,16 @@ export function verdictLines(outcome: Outcome): string[] {
   return [headingOf(outcome), ...details.map(indented)];
 }
 
-function headingOf({ verdict, revision, actions, outages, found, cleared, fenced, nodes }: Outcome): string {
+function headingOf({ verdict, revision, actions, outages, found, cleared, fenced, nodes, deferred }: Outcome): string {
   if (nodes) return `The command ${HEADINGS[verdict].replace('written', 'carried out')}.`;
   const subject = revision ? `Change ${revision}` : 'The change';
   if (found?.length && verdict === 'elsewhere') return `${subject} has worked.`;
   if (outages)
     return `${revision ? `${subject} has worked` : 'Nothing was changed'}, but not all resources of the files are running.`;
-  const isEmpty = verdict === 'as-planned' && !revision && actions.length === 0 && !(fenced || found || cleared);
-  return isEmpty ? 'Nothing was left to do.' : `${subject} ${HEADINGS[verdict]}.`;
+  if (deferred) return revision ? `${subject} was written, but the start has to wait.` : 'The start has to wait.';
+  const isEmpty = !revision && actions.length === 0 && !(fenced || found || cleared);
+  if (isEmpty && verdict === 'failed') return 'The command has failed.';
+  return isEmpty && verdict === 'as-planned' ? 'Nothing was left to do.' : `${subject} ${HEADINGS[verdict]}.`;
 }
 
 const indented = (line: string): string => `  ${line}`;

@@ -6,7 +6,7 @@ import { Follower, type FollowerContext } from '../../lib/outcome/follower.js';
 import { type Outcome, verdictLines } from '../../lib/outcome/outcome.js';
 import type { Session } from '../session.js';
 import type { Editor } from '../terminal/editor/editor.js';
-import { closeLog } from './log.js';
+import { closeLog, openLog } from './log.js';
 import { followerContext, paintedLines, showAction, showPlan, showRevision } from './reporting.js';
 import type { LineChange } from './steps.js';
 
@@ -14,7 +14,9 @@ const FOREGROUND_MS = 5000;
 
 export async function followAtPrompt(session: Session, change: LineChange): Promise<void> {
   const { written } = change;
-  const log = change.watch?.log;
+  // The command has found nothing to write, but the cluster may still lack its goal.
+  const isRepeated = !change.watch && !written.version && change.has('changed') && Boolean(written.goals?.length);
+  const log = isRepeated ? await openLog(session) : change.watch?.log;
   const { editor, console } = session;
   if (!log || !editor) return showRevision(session, written);
   // The output of a piped command is not on the screen yet.
@@ -33,6 +35,7 @@ export async function followAtPrompt(session: Session, change: LineChange): Prom
       outcome.actions.length === 0 &&
       !outcome.found &&
       !outcome.cleared &&
+      !isRepeated &&
       isInFront
     ) {
       showRevision(session, written);

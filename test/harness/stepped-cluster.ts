@@ -24,6 +24,7 @@ import { simulateTransition } from '../../lib/simulation/transition.js';
 import type { Waiter } from '../../lib/waiting/waiting.js';
 import { runScript } from '../../shell/batch.js';
 import { parseCommandLine } from '../../shell/options.js';
+import type { Editor } from '../../shell/terminal/editor/editor.js';
 import { capture, runEmbedded } from '../../tools/embedded.js';
 import { NOUNS } from '../../tools/pcs/nouns.js';
 import { runLine } from '../../tools/pcs/run.js';
@@ -52,10 +53,12 @@ interface Operation {
 }
 
 export interface Caller {
-  /** Answers crm's questions, as at the prompt. */
   /** The height of the terminal that gets the output. */
   readonly rows?: number;
+  /** Answers crm's questions, as at the prompt. */
   readonly prompter?: (question: string) => Promise<string>;
+  /** With a line editor, crm follows each change. */
+  readonly hasEditor?: boolean;
   readonly user?: string;
   readonly env?: Record<string, string>;
   /** Runs before each CIB request and each sleep of the command. */
@@ -114,7 +117,7 @@ export class SteppedCluster {
   }
 
   /** Run a line of crm, pcs or a tool, split at spaces. */
-  async run(line: string, { user, step, prompter, rows, env = {} }: Caller = {}): Promise<Outcome> {
+  async run(line: string, { user, step, prompter, hasEditor, rows, env = {} }: Caller = {}): Promise<Outcome> {
     const [program = '', ...args] = line.split(' ');
     const client = this.client(async (request) => {
       await step?.('request');
@@ -135,6 +138,12 @@ export class SteppedCluster {
         outside: { sleep, daemons, currentDc: async () => 'n1', cib: async () => client },
       });
       session.prompter = prompter;
+      const editor: Pick<Editor, 'closing' | 'announce' | 'unlessTyping'> = {
+        closing: new AbortController().signal,
+        announce: (text) => session.console.out(`${text}\n`),
+        unlessTyping: (work) => work,
+      };
+      if (hasEditor) session.editor = editor as Editor;
       if (file !== undefined) return { status: await runScript(session, file), output: output() };
       return {
         status: (await run(words.join(' '))) ? 0 : result().isFailedChange ? result().status : 1,

@@ -7,12 +7,14 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { isPrimitive, outermost } from '../../../cib/cluster/model/relations.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
+import { firstOf } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { nameOf } from '../../services/demands.js';
+import { failedStopLines } from '../../services/explain/failure.js';
 import { requestsSince } from '../../services/lifts.js';
 import { activeNodes, instancesNamed, isBlocked, type NodesByRole, nodesByRole } from '../../services/presence.js';
-import { dependsOnAgents, OUTAGE_GRACE_MS, type Outage, unmet } from '../../services/unmet.js';
+import { dependsOnAgents, MAX_NAMED, OUTAGE_GRACE_MS, type Outage, unmet } from '../../services/unmet.js';
 import { busyAmong, historyOf } from '../../waiting/pending.js';
 import type { Phase } from '../../waiting/phase-timeout.js';
 import { partsOf } from '../../waiting/state.js';
@@ -78,7 +80,9 @@ async function stopAndStart(client: CibClient, waiter: Waiter, plan: RestartPlan
   const wasOverridden = !hold.isInForce(stopped.cib);
   const stuck = wasOverridden ? [] : notStopped(plan, stopped);
   if (stuck.length > 0) {
-    return { phase: 'stop', problems: stuck.map((id) => ({ id, text: `${id} did not stop` })), warnings: [] };
+    const reasons = firstOf(failedStopLines(partsOf(stopped, affected).filter(isPrimitive)), MAX_NAMED, '; ');
+    const problems = stuck.map((id) => ({ id, text: `${id} did not stop${reasons && `: ${reasons}`}` }));
+    return { phase: 'stop', problems, warnings: [] };
   }
   await hold.release();
   await waitForOtherHolds(client, waiter, ids);

@@ -1,12 +1,14 @@
 /** Deletes and renames running resources in order: stop them and their dependants, wait, then write the change. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { holdsIn, tokenOf, withoutHolds } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { forced } from '../../clients/cib/forced.js';
 import { mayBeOutdated } from '../../clients/cib/retry.js';
+import { failedStopLines } from '../../services/explain/failure.js';
 import type { Waiter } from '../../waiting/wait.js';
 import { holdersIn } from '../holds/held.js';
 import { Hold } from '../holds/hold.js';
@@ -149,7 +151,7 @@ export class OrderedRemoval {
     });
     this.checkHold(cluster?.cib);
     const left = cluster ? notStoppedIn(cluster) : ids;
-    this.throwUnlessForced(left, 'did not stop');
+    this.throwUnlessForced(left, 'did not stop', cluster && failedStopLines(primitivesOf(cluster)));
     for (const id of left) this.abandoned.add(id);
     return true;
   }
@@ -162,9 +164,14 @@ export class OrderedRemoval {
     throw new CibError('ECANCELED', `${problem}; nothing was deleted or renamed`);
   }
 
-  private throwUnlessForced(ids: readonly string[], problem: string): void {
+  private throwUnlessForced(ids: readonly string[], problem: string, details?: readonly string[]): void {
     if (ids.length === 0 || this.policy.force) return;
     const advice = this.policy.lacksForce ? '--override removes-blocked accepts this' : 'force overrides this';
-    throw new CibError('EBUSY', `${ids.join(', ')} ${problem}; the configuration is unchanged (${advice})`);
+    throw new CibError(
+      'EBUSY',
+      `${ids.join(', ')} ${problem}; the configuration is unchanged (${advice})`,
+      {},
+      details,
+    );
   }
 }

@@ -39,6 +39,16 @@ export function blockingFailureText(primitive: Primitive): string | undefined {
   return undefined;
 }
 
+/** A line for each failed stop or demotion that keeps one of these primitives active, with the agent's exit reason. */
+export const failedStopLines = (primitives: readonly Primitive[]): string[] =>
+  primitives.flatMap((primitive) =>
+    primitive.activeNodes.flatMap((node) => {
+      const entry = operationsOn(primitive, node).find(isFailureEntry);
+      const hasFailed = entry && ['stop', 'demote'].includes(readEntry(entry).task);
+      return hasFailed ? resultOf(entry, ` on ${node.name}`, withoutInstance(primitive.id)) : [];
+    }),
+  );
+
 /** @param other the failed resource, if it is not the one that is being explained */
 const resultOf = (operation: Element, where: string, other: string | undefined): string =>
   `${readEntry(operation).action}${other ? ` of ${other}` : ''} failed${where} (${failureText(operation)})`;

@@ -75,3 +75,44 @@ t.test('a question says "also" beside what the verb requests', async (t) => {
   await shop(t).run('crm resource restart db', { prompter });
   t.match(asked, 'This also interrupts web.');
 });
+
+const PROMPT = { ...TERMINAL, hasEditor: true, prompter: async () => 'y' };
+
+t.test('a start that has to wait has not ended elsewhere', async (t) => {
+  const stopped = (id: string): string => `primitive ${id} ${DUMMY} meta target-role=Stopped`;
+  const members = [`primitive a ${DUMMY}`, `primitive b ${DUMMY}`, 'group g a b meta target-role=Stopped'];
+  const orders = ['order o1 Mandatory: nfs mail', 'order o2 Mandatory: nfs b'];
+  const { cluster } = await deployed(t, [stopped('nfs'), stopped('mail'), ...members, ...orders]);
+  for (const [id, receipt] of [
+    ['mail', /^Change \S+ was written, but the start has to wait\.\n {2}mail did not start yet: nfs is disabled/m],
+    ['mail', /^The start has to wait\.\n {2}mail did not start yet: nfs is disabled/m],
+    ['g', /^Change \S+ was written, but the start has to wait\.\n {2}b did not start yet: nfs is disabled/m],
+  ] as const)
+    t.match(await cluster.run(`crm resource start ${id}`, PROMPT), { status: 0, output: receipt });
+});
+
+t.test('at the prompt, a command that finds nothing to write says whether it has its goal', async (t) => {
+  const { cluster } = await deployed(t, [`primitive nfs ${DUMMY} meta target-role=Started`]);
+  t.equal((await cluster.run('crm resource start nfs', PROMPT)).output, 'Nothing was left to do.\n');
+  cluster.root.set('have-quorum', '0');
+  await cluster.call({ operation: 'noop' });
+  cluster.finish();
+  t.same([...cluster.running], []);
+  t.match((await cluster.run('crm resource start nfs', PROMPT)).output, /nfs did not start.*quorum/);
+});
+
+t.test('a command that has written nothing does not say so', async (t) => {
+  const { cluster } = await deployed(t, [`primitive nfs ${DUMMY} meta target-role=Stopped`]);
+  cluster.failing.add('start nfs');
+  await cluster.run('crm -w resource start nfs');
+  t.match((await cluster.run('crm resource start nfs', PROMPT)).output, /^The command has failed/m);
+});
+
+for (const line of ['resource restart db', 'resource restart web', 'configure rename web shop'])
+  t.test(`${line} names the stop that has failed, with the agent's reason`, async (t) => {
+    const cluster = shop(t);
+    cluster.failing.add('stop web');
+    t.match(await cluster.run(`crm ${line}`), {
+      output: /did not stop.*stop of web failed on n1 \(.*User-injected result\)/s,
+    });
+  });
