@@ -28,6 +28,7 @@ import type { DecisionChange, Replays } from '../replay/replays.js';
 import type { Restart } from '../restarts.js';
 import type { Transitions } from '../transitions.js';
 import { commitOf } from './commits.js';
+import { holdOf, holdText } from './holds.js';
 import { fencingOf, type Loss, lossOf, NodeEvents, restartOf } from './nodes.js';
 import {
   combine,
@@ -205,7 +206,9 @@ export class Causes {
     switch (difference.kind) {
       case 'configuration': {
         const hasAllLogs = this.context.evidence.nodesWithoutLog.length === 0;
-        return extend(commitOf(difference.ids, inputPair, this.events, hasAllLogs), configurationText(difference));
+        const hold = holdOf(difference);
+        const commit = commitOf(difference.ids, inputPair, this.events, hasAllLogs, hold);
+        return extend(commit, hold ? holdText(hold) : configurationText(difference));
       }
       case 'ticket':
         return origin(

@@ -4,6 +4,7 @@ import { clientOf } from '../../../../cib/document/release.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { type Fact, type FactOf, ofKind } from '../evidence.js';
 import type { DecisionChange } from '../replay/replays.js';
+import { removalAfter } from './holds.js';
 import { origin, type Trace } from './trace.js';
 
 type Commit = FactOf<'configuration'>;
@@ -32,12 +33,14 @@ export function commitsBetween({ transition, before, after }: DecisionChange, ev
 /**
  * @param ids the ids of the changed element
  * @param hasAllLogs if false, an unlogged revision may be a user's commit
+ * @param hold the changed element, if it is a hold
  */
 export function commitOf(
   ids: readonly string[],
   inputPair: DecisionChange,
   events: readonly Fact[],
   hasAllLogs: boolean,
+  hold?: Element,
 ): Trace {
   const { transition, before, after } = inputPair;
   const from = revisionOf(before.cib);
@@ -50,6 +53,8 @@ export function commitOf(
   const client = clientOf(after.cib);
   const node = after.cib.get('update-origin');
   if (last && (last.changed || (candidates.length === 1 && isComplete))) {
+    const removal = hold && removalAfter(hold, after.cib, last, events);
+    if (removal) return commitTrace(removal, parseRevision(removal), last.at);
     // Pacemaker logs no user, but a CIB names the author of its own revision.
     const isOwnRevision = last.user === '' && compare(parseRevision(last), to) === 0;
     return commitTrace(

@@ -662,3 +662,31 @@ t.test('the newest incidents are the end of the whole list', async (t) => {
     }
   }
 });
+
+t.test('a temporary stop is named by its purpose, and a removal by the commit of its receipt', async (t) => {
+  const started = `<lrm_resource id="web" ${AGENT}><lrm_rsc_op id="web_last_0" operation="start" interval="0"
+    call-id="1" rc-code="0" op-status="0" transition-key="1:1:0:dc" transition-magic="0:0;1:1:0:dc"
+    op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>`;
+  const commit = (second: number, epoch: number, changed: string[], user = 'root'): Fact =>
+    fact(second, 'a', { kind: 'configuration', version: `0.${epoch}.0`, user, client: 'crm', changed });
+  const REMOVAL = 'web was stopped for a deletion or rename';
+  for (const [purpose, later, revision, link] of [
+    ['removal', [commit(12, 2, ['web'])], '0.2', REMOVAL],
+    ['deletion', [commit(10, 2, ['other'], 'ann'), commit(12, 3, ['web'])], '0.3', REMOVAL],
+    // The command was interrupted, and then repeated.
+    ['removal', [commit(12, 2, ['m']), commit(20, 3, ['web'])], '0.1', REMOVAL],
+    ['removal', [commit(12, 2, ['web'], 'ann')], '0.1', REMOVAL],
+    ['cycle', [commit(12, 2, ['m'])], '0.1', 'web was stopped for a restart'],
+  ] as const) {
+    const id = `role.held-for-${purpose}-0-was-noset`;
+    const hold = `<meta_attributes id="m"><nvpair id="${id}" name="target-role" value="STOPPED"/></meta_attributes>`;
+    const [before, after] = ['', hold].map((meta, epoch) => {
+      const input = inputWith(`<primitive id="web" ${AGENT}>${meta}</primitive>`, '', started);
+      input.cib.set('epoch', String(epoch));
+      return input;
+    });
+    const inputs = { of: async ({ at }: Fact) => (at < 9000 ? before : after), beforeLogs: async () => undefined };
+    const facts = [transition(5), commit(8, 1, ['m', id]), transition(9), operation(11, 'a', 'stop'), ...later];
+    t.match(await why(analyse(facts, { inputs })), { cause: { revision }, chain: [link] });
+  }
+});
