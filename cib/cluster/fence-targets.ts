@@ -198,6 +198,17 @@ export function targetedDevice({ id, agent, parameters }: ResourceView): Targete
   return { id, agent: agent?.type ?? '', parameters: Object.fromEntries([...conditional, ...parameters.values()]) };
 }
 
+/** The devices that a node's levels and their own host lists leave for it, whether or not they are disabled. */
+export function devicesFor(cib: Element, node: string, now: number): { id: string; isDisabled: boolean }[] {
+  const ofLevels = levelDevicesIn(cib, node);
+  return configuredPrimitives(cib).flatMap((view) => {
+    if (!view.isFenceDevice || ofLevels?.includes(view.id) === false) return [];
+    const { id, parameters } = targetedDevice(view);
+    if (hasHostList(parameters) && !isAmong(listedNodes(parameters, [node]), node)) return [];
+    return { id, isDisabled: view.meta.definitionAt('target-role', { now })?.value.toLowerCase() === 'stopped' };
+  });
+}
+
 /** A device that counts as none. */
 export interface TargetProblem {
   readonly id: string;

@@ -44,7 +44,8 @@ export function infrastructureOf(
     const fencers = new Map(names.map((node) => [node === target ? '' : node, fencerOf(node)]));
     const plan = fencingPlan({ fencers, sbd, rehearsals }, target, broken);
     const ids = [...new Set(broken.map(({ id }) => id))].join(', ');
-    return answerOf(plan, ids ? `${ids} does not work` : whyImpossible({ fencers, sbd, rehearsals }, plan));
+    const why = (): string => whyImpossible({ fencers, sbd, rehearsals }, plan, cib, cluster.run.now);
+    return answerOf(plan, ids ? () => `${ids} does not work` : why);
   };
   return {
     votes,
@@ -87,7 +88,7 @@ export function infrastructureOf(
   };
 }
 
-function answerOf(plan: FencingPlan, obstacle: string): FencingAnswer {
+function answerOf(plan: FencingPlan, obstacle: () => string): FencingAnswer {
   const { effective, levels, hasTopology, watchdog = 0 } = plan;
   const secondsAt = (end: 'base' | 'max'): number =>
     effective ? total(plan, ({ delay, agentDelay }) => Math.max(delay.base, delay[end]) + agentDelay) : watchdog;
@@ -100,7 +101,7 @@ function answerOf(plan: FencingPlan, obstacle: string): FencingAnswer {
     const ids = useless.map(({ device }) => device.id).join(', ');
     return { effect: 'nothing', delay, reason: `${ids} reports success, but fences nothing` };
   }
-  if (!canFence(plan)) return { effect: 'impossible', delay, reason: obstacle };
+  if (!canFence(plan)) return { effect: 'impossible', delay, reason: obstacle() };
   const unproven = effective?.find(
     ({ device, provenOn }) => provenOn.length === 0 && hostCheck(device) !== 'static-list',
   );

@@ -1,5 +1,7 @@
 /** How the surviving nodes would fence a target, by the fencer's own reading of the CIB and by the rehearsal. */
+import { devicesFor } from '../../cib/cluster/fence-targets.js';
 import { WATCHDOG_ID } from '../../cib/options/watchdog.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { FencingDevice } from '../clients/fencer/fencer.js';
 import {
   clampDelays,
@@ -121,12 +123,18 @@ export const heuristicLevels = ({ levels }: FencingPlan): FencingPlan['levels'] 
   levels.filter((steps) => steps.every(({ device }) => isHeuristic(device)));
 
 /** Explains why a plan cannot fence its target. */
-export function whyImpossible({ fencers }: Fencers, { target, hasTopology }: FencingPlan): string {
-  if (hasTopology) return 'none of its topology levels works from another node';
+export function whyImpossible({ fencers }: Fencers, plan: FencingPlan, cib: Element, now: number): string {
+  const { target, hasTopology } = plan;
   const available = [...fencers].flatMap(([node, { devices }]) => (node === target ? [] : devices.map(({ id }) => id)));
-  return available.length === 0
-    ? 'no other node may use a fence device'
-    : `no working device has it as a target (tried ${[...new Set(available)].join(', ')})`;
+  const disabled = devicesFor(cib, target, now).flatMap(({ id, isDisabled }) => (isDisabled ? id : []));
+  const reasons = [
+    hasTopology
+      ? 'none of its topology levels works from another node'
+      : available.length > 0 && `no working device has it as a target (tried ${[...new Set(available)].join(', ')})`,
+    disabled.length === 1 && `its fence device ${disabled[0]} is disabled`,
+    disabled.length > 1 && `its fence devices ${disabled.join(', ')} are disabled`,
+  ];
+  return reasons.filter(Boolean).join(', and ') || 'no other node may use a fence device';
 }
 
 /** A time summed over the devices that would fence the target. */

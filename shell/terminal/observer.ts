@@ -17,9 +17,10 @@ import { failedRollbacks } from '../../lib/editing/journal.js';
 import { ROLLBACK } from '../../lib/store/pending-confirmation.js';
 import { queryingCluster, queryingDaemons } from '../connection.js';
 import type { Session } from '../session.js';
+import { FencingNotices } from './fencing-notices.js';
 import { ForeignChanges } from './foreign-changes.js';
 import { OutageCounter } from './outages.js';
-import { type ClusterFacts, fencingText, rollbackText } from './prompt.js';
+import { type ClusterFacts, rollbackText } from './prompt.js';
 
 export interface Listener {
   /** Called when the cluster state may have changed, and once a second during a countdown. */
@@ -46,6 +47,7 @@ export class Observer {
   /** ACLs let only unrestricted users subscribe. */
   private isSubscribed = false;
   private readonly foreign = new ForeignChanges();
+  private readonly fencings = new FencingNotices();
   private lastTrial: Trial | undefined;
   private timer: NodeJS.Timeout | undefined;
   private updating = Promise.resolve();
@@ -172,7 +174,8 @@ export class Observer {
     });
     fencer.onEvent((event) => {
       if (event.kind !== 'fenced' || event.action.merged || event.action.action === 'on') return;
-      this.listener.announce(fencingText(event.action));
+      const notice = this.fencings.of(event.action, this.session.now().getTime());
+      if (notice) this.listener.announce(notice);
     });
   }
 

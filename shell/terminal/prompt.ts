@@ -3,7 +3,6 @@
 import type { FailedRollback, Trial } from '../../cib/document/trial.js';
 import { twoDigits } from '../../cib/time/date.js';
 import { secondsLeft } from '../../cib/time/left.js';
-import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { Paint } from '../syntax/paint.js';
 import { placeAfter } from './editor/width.js';
 import type { Outages } from './outages.js';
@@ -55,11 +54,6 @@ export function promptText(state: PromptState, columns: number, { state: { info,
 
 /** `4:09`: it keeps its width from one second to the next, so the line does not jump. */
 const countdown = (seconds: number): string => `${Math.floor(seconds / 60)}:${twoDigits(seconds % 60)}`;
-
-export function fencingText({ target, action, state, delegate, reason }: FencingAction): string {
-  if (state === 'success') return `${target} was fenced (${action})${delegate ? ` by ${delegate}` : ''}`;
-  return `fencing (${action}) of ${target} failed${reason ? `: ${reason}` : ''}`;
-}
 
 export const rollbackText = (trial: Trial | undefined): string =>
   `${trial ? `commit ${trial.revision} by ${trial.user}` : 'a commit'} was not confirmed, and was rolled back`;

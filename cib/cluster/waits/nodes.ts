@@ -5,11 +5,10 @@ import { int } from '../../number/int.js';
 import { formatInterval } from '../../time/interval.js';
 import type { Element } from '../../xml/element.js';
 import { hasManagedResource } from '../fence.js';
+import { devicesFor } from '../fence-targets.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
-import { primitivesOf } from '../model/relations.js';
 import { isControllerOnline, isMember } from '../node-state.js';
-import { isDisabled } from '../target-role.js';
 import { unblockRemedy } from './alone.js';
 import { delaysOf } from './operations.js';
 import { timing, type Wait } from './wait.js';
@@ -99,11 +98,11 @@ const managesNothing = (cluster: Cluster): boolean =>
 /** The DC reports a request only after a few seconds, and Pacemaker's never does. */
 const UNREPORTED = 'The DC has not reported a fencing request.';
 
-/** Undefined unless every fence device is disabled. */
-function enablingStep(cluster: Cluster, program: string): string | undefined {
-  const devices = primitivesOf(cluster).filter(({ fenceDevice, removed }) => fenceDevice && !removed);
-  if (devices.length === 0 || !devices.every(isDisabled)) return undefined;
-  const ids = [...new Set(devices.map(({ xml }) => xml.id))].join(' ');
+/** Undefined unless every fence device for the node is disabled. */
+function enablingStep({ cib, run }: Cluster, node: string, program: string): string | undefined {
+  const devices = devicesFor(cib, node, run.now);
+  if (devices.length === 0 || !devices.every(({ isDisabled }) => isDisabled)) return undefined;
+  const ids = devices.map(({ id }) => id).join(' ');
   return `Start the disabled fence device with \`${program === 'pcs' ? 'pcs stonith enable' : 'crm resource start'} ${ids}\``;
 }
 
@@ -111,7 +110,7 @@ function fencingWait(cluster: Cluster, node: Node, notice: DelayNotice | undefin
   const { name } = node;
   const { haveFencing, quorate, options, run } = cluster;
   const lacksQuorum = !quorate && options.noQuorumPolicy !== 'ignore' && !node.online;
-  const deviceStep = enablingStep(cluster, program) ?? `See \`stonith_admin --history ${name} --verbose\``;
+  const deviceStep = enablingStep(cluster, name, program) ?? `See \`stonith_admin --history ${name} --verbose\``;
   const [missing, state, step] = !haveFencing
     ? [`a device to fence ${name}`, 'No fence device is configured.', 'Configure one']
     : lacksQuorum

@@ -29,7 +29,7 @@ export function* checkFencing(protection: Protection, plans: readonly FencingPla
     yield* checkHeuristics(plan);
     if (canFence(plan) || [...fencers.keys()].every((node) => node === plan.target)) continue;
     const consequence = heuristicLevels(plan).length > 0 ? 'could run twice' : 'would not be recovered';
-    const text = `cannot be fenced, so its resources ${consequence}: ${whyImpossible(protection, plan)}`;
+    const text = `cannot be fenced, so its resources ${consequence}: ${whyImpossible(protection, plan, cluster.cib, cluster.run.now)}`;
     yield finding('fencing-impossible', text, { node: plan.target, inspect: SHOW_FENCING });
   }
   yield* checkRace(protection, plans);

@@ -21,7 +21,7 @@ t.test('two nodes need a device each', async (t) => {
   await run('resource stop f-node2');
   t.match(await step('audit'), {
     ok: false,
-    said: 'If node node2 fails: node2 cannot be fenced, which blocks recovery: no other node may use a fence device; a is not recovered',
+    said: 'If node node2 fails: node2 cannot be fenced, which blocks recovery: its fence device f-node2 is disabled; a is not recovered',
   });
   t.match(await step('cluster health --strict'), { ok: false });
 });

@@ -1,4 +1,5 @@
 import t from 'tap';
+import { meta, pairs } from '../../harness/cib.js';
 import { bench, SMALL } from '../harness.js';
 
 const NOW = Date.UTC(2026, 0, 1);
@@ -62,4 +63,24 @@ t.test('why advises starting a disabled fence device before confirming a lost no
   const { run, output } = bench(t.testdir(), { cib, now: NOW });
   await run('resource why vip');
   t.match(output(), 'Start the disabled fence device with `crm resource start power`, or power beta off');
+});
+
+t.test("why names only the lost node's own disabled fence device", async (t) => {
+  const device = (node: string, role: string): string =>
+    `<primitive id="power-${node}" class="stonith" type="fence_dummy">${pairs('instance_attributes', `p-${node}`, { pcmk_host_list: node })}${meta(`power-${node}`, { 'target-role': role })}</primitive>`;
+  for (const [alpha, beta, advice] of [
+    ['Started', 'Stopped', '`crm resource start power-beta`'],
+    ['Stopped', 'Stopped', '`crm resource start power-beta`'],
+    ['Stopped', 'Started', '`stonith_admin --history beta --verbose`'],
+  ] as const) {
+    const cib = UP.replace('name="stonith-enabled" value="false"', 'name="stonith-enabled" value="true"')
+      .replace('<resources>', `<resources>${device('alpha', alpha)}${device('beta', beta)}`)
+      .replace(
+        /(?<=uname="beta" )in_ccm="true" crmd="online" join="member"/,
+        'in_ccm="false" crmd="offline" join="down"',
+      );
+    const { run, output } = bench(t.testdir(), { cib, now: NOW });
+    await run('resource why vip');
+    t.match(output(), advice);
+  }
 });

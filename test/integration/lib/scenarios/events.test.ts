@@ -202,7 +202,7 @@ t.test("an operator's commands", async (t) => {
   );
   await check(t, on, 'ban web from nodes with site=b; ban web; expect web stopped; clear web; expect web started');
   await check(t, on, 'stop web; expect web stopped; start web; expect web restarted');
-  await check(t, on, 'stop power; fail node1; expect web started', 'no other node may use a fence device');
+  await check(t, on, 'stop power; fail node1; expect web started', 'its fence device power is disabled');
   for (const scope of ['', ' for node1', ' for resource web'])
     await check(
       t,
