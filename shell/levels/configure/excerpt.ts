@@ -1,5 +1,5 @@
 import { groupBy } from '../../../cib/order/lists.js';
-import { ignoreCibError } from '../../../cib/result/error.js';
+import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { Comment } from '../../../cib/xml/element.js';
 import { type OnForceable, revise, UnshownEffect } from '../../../lib/editing/edits.js';
 import { commentsOf, objectKey, type PlacedDraft } from '../../../lib/editing/objects.js';
@@ -62,7 +62,7 @@ export async function excerptOf(
       try {
         await stage(changed, (errors, warnings) => {
           if (errors.every((each) => each instanceof UnshownEffect)) effects = errors;
-          unlessForced(session)(errors, warnings);
+          unlessForced(session)(session.canAsk ? errors : withForceAdvice(errors), warnings);
         });
       } catch (error) {
         if (effects.length === 0 || !session.canAsk || !(await session.ask(questionAbout(effects)))) throw error;
@@ -70,6 +70,13 @@ export async function excerptOf(
       }
     },
   };
+}
+
+function withForceAdvice(errors: readonly CibError[]): readonly CibError[] {
+  const last = errors.at(-1);
+  if (!(last instanceof UnshownEffect)) return errors;
+  const advice = 'to accept these changes outside the text, run crm with --force';
+  return errors.with(-1, new CibError(last.code, last.message, last.place, [advice]));
 }
 
 function questionAbout(effects: readonly UnshownEffect[]): string {

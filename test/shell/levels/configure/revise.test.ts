@@ -61,6 +61,7 @@ t.test('an edit needs force to change the objects that its text does not show, a
     'delete clone c',
     'delete order o',
   ]);
+  t.equal(refused.said.match(/--force/g)?.length, 1, refused.said);
   const replaced = await staged(directory, ...CLONED, `--force ${edit}`);
   t.notMatch(replaced.said, 'renamed');
   t.match(replaced.said, 'hanging clone:c deleted');
