@@ -296,7 +296,7 @@ function orderingObstacle({ id, cluster }: Primitive, root: Action): Obstacle {
   }
   const target = root.resource ? ` of ${root.resource.id}` : root.node ? ` of ${root.node.name}` : '';
   const requirement = root.node?.online === false ? undefined : requirementOf(root);
-  const state = requirement ? `blocked: ${requirement}` : `unrunnable${whyUnrunnable(root)}`;
+  const state = requirement ? `blocked: ${requirement}` : `not possible${whyUnrunnable(root)}`;
   return {
     kind: 'ordering',
     resource: id,

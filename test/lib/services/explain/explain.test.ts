@@ -166,7 +166,7 @@ t.test('obstacles', (t) => {
       'an ordering',
       { resources: x + off('y'), constraints: order('o', 'y', 'x') },
       'ordering',
-      /x is ordered after start of y, which is unrunnable: its target-role is Stopped/,
+      /x is ordered after start of y, which is not possible: its target-role is Stopped/,
     ],
     [
       'a ticket',

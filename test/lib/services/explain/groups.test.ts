@@ -42,7 +42,7 @@ for (const [name, xml, cause] of [
       const explanation = why(xml, id);
       t.match(explanation.causes[0], cause);
       t.ok(explanation.chain.some(({ other }) => other === 'ldap'));
-      t.notMatch(explanationText(explanation), 'unrunnable');
+      t.notMatch(explanationText(explanation), 'which is not possible');
     });
   }
 }
