@@ -167,18 +167,24 @@ export async function updateFromText(
   workspace: Workspace,
   source: SourceText & { file: string },
 ): Promise<void> {
+  await previewUpdate(session, workspace, source);
+  const place = placeOfFile(session.env, source.file);
+  noteFile(session, workspace, place, place);
+}
+
+/** Makes the same edits, for a workspace that the session does not commit. */
+export async function previewUpdate(session: Session, workspace: Workspace, source: SourceText): Promise<void> {
   const { file, text, variables } = source;
-  const place = placeOfFile(session.env, file);
+  const place = placeOfFile(session.env, file ?? '');
   const before = workspace.cib;
   await applyText(session, workspace, { method: 'update', xml: false, file, variables }, text, false);
   keepOperatorsState(session, workspace, before, endsByLoad(await historyOf(session), place), '`unset`');
-  noteFile(session, workspace, place, place);
 }
 
 async function applyText(
   session: Session,
   workspace: Workspace,
-  load: Omit<Load, 'resolution'> & Pick<SourceText, 'variables'>,
+  load: Pick<Load, 'xml' | 'method'> & { readonly [Key in 'file' | 'variables']?: SourceText[Key] | undefined },
   text: string,
   keepsState: boolean,
 ): Promise<void> {
@@ -186,7 +192,7 @@ async function applyText(
   const stated = await readSources(session, workspace, [{ text, xml, file, variables, replaces: method !== 'update' }]);
   await maskAsInSnapshot(session, workspace.base, stated);
   if (method !== 'update') {
-    refuseEmpty(session, stated, file);
+    refuseEmpty(session, stated, file ?? 'the text');
     await warnOfOrder(session, workspace, stated);
   }
   const replacedObjects = method === 'update' ? [] : workspace.objects.filter(({ kind }) => kind !== NODE);

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { liveNotice } from '../../../lib/command/live-notice.js';
-import { differingObjects } from '../../../lib/editing/objects.js';
+import type { Workspace } from '../../../lib/editing/workspace.js';
 import { parseAssignments } from '../../cluster-scripts/parameters.js';
 import { recordedProgress, SCRIPT_RUN, type ScriptRun, textProgress } from '../../cluster-scripts/progress.js';
 import { runScript, type ScriptHost } from '../../cluster-scripts/run.js';
@@ -11,13 +11,14 @@ import { succeeded } from '../../result.js';
 import { Session } from '../../session.js';
 import { SCRIPT_ARGUMENTS } from './arguments.js';
 import { catalogOf } from './catalog.js';
+import { replacementRefusal, stageStatements } from './replaced.js';
 
 export const RUN = command({
   name: 'run',
   summary: 'Run a script',
   help:
     'Runs on all nodes, or on those in nodes=<a>,<b>. dry_run=yes only shows the actions. action=<number> with ' +
-    'statefile=<file> runs a single action, numbered as in `verify`.',
+    'statefile=<file> runs a single action, numbered as in `verify`. A script replaces an existing resource only if crm runs with --force.',
   examples: ['run virtual-ip id=vip ip=10.0.0.1', 'run virtual-ip id=vip ip=10.0.0.1 dry_run=yes'],
   effect: 'operates',
   grammar: SCRIPT_ARGUMENTS,
@@ -35,11 +36,12 @@ export const RUN = command({
 
 export async function scriptHostOf(session: Session): Promise<ScriptHost> {
   const preferences = await session.preferences();
+  const run: Run = {};
   return {
     runner: await session.runner(),
     self: session.host,
     nodes: async () => (await session.workspace()).nodes,
-    crm: (mode, file, force) => runInNewSession(session, mode, file, force),
+    crm: (mode, file, force) => runInNewSession(session, run, mode, file, force),
     helpers: join(preferences.get('path.sharedir'), 'utils'),
     isRoot: process.getuid?.() === 0,
     async announceLiveActions() {
@@ -49,8 +51,13 @@ export async function scriptHostOf(session: Session): Promise<ScriptHost> {
   };
 }
 
+interface Run {
+  /** The ids from before the script's first change. It may change what it has itself created. */
+  olderIds?: ReadonlySet<string> | undefined;
+}
+
 /** A script commits in a separate session, independently of any staged edits. */
-async function runInNewSession(session: Session, mode: 'run' | 'load', file: string, force: boolean) {
+async function runInNewSession(session: Session, run: Run, mode: 'run' | 'load', file: string, force: boolean) {
   const [{ runLine }, { runScript: runCommands }, { ROOT }] = await Promise.all([
     import('../../run.js'),
     import('../../batch.js'),
@@ -64,12 +71,20 @@ async function runInNewSession(session: Session, mode: 'run' | 'load', file: str
   const options = { ...session.options, no: !force, force, wait: true, format: 'text' as const };
   const scriptSession = new Session({ ...session.env }, console, options, session.host, session.now, session.outside);
   scriptSession.stack.push(ROOT);
-  const load = async (): Promise<boolean> => (await runLine(scriptSession, `configure load update '${file}'`)).ok;
   try {
+    // The commands report a CIB or a file that cannot be read, and repeat the messages of this check.
+    run.olderIds ??= await scriptSession.workspace().then(idsIn, ignoreCibError);
+    scriptSession.dropWorkspace();
+    const isOlder = (id: string): boolean => run.olderIds?.has(id) ?? true;
+    const replaced = (mode === 'load' && (await replacedBy(scriptSession, file, isOlder).catch(ignoreCibError))) || [];
+    captured = '';
+    if (replaced.length > 0 && !force && !session.options.force)
+      return { ok: false, output: replacementRefusal(replaced) };
     const ok =
       mode === 'load'
-        ? await warningOfReplaced(session, scriptSession, file, load)
+        ? (await runLine(scriptSession, `configure load update '${file}'`)).ok
         : (await runCommands(scriptSession, file)) === 0;
+    for (const name of ok ? replaced : []) session.say('warning', `the script replaced the existing ${name}`);
     if (session.openWorkspace?.isChanged !== true) session.dropWorkspace();
     return { ok, output: captured.trim() };
   } finally {
@@ -77,24 +92,14 @@ async function runInNewSession(session: Session, mode: 'run' | 'load', file: str
   }
 }
 
-/** Runs `load`, and warns of each existing resource that the file has changed. A repeated run changes none. */
-async function warningOfReplaced(
-  session: Session,
-  scriptSession: Session,
-  file: string,
-  load: () => Promise<boolean>,
-): Promise<boolean> {
-  // `load` reports a CIB that cannot be read.
-  const configuration = () => scriptSession.workspace().then(({ base }) => base.clone(), ignoreCibError);
-  const before = await configuration();
-  if (!(await load())) return false;
-  scriptSession.dropWorkspace();
-  const after = await configuration();
-  // Other users may have changed resources meanwhile.
-  const words = new Set(readFileSync(file, 'utf8').split(/[\s"']+/));
-  for (const { earlier } of before && after ? differingObjects(before, after) : []) {
-    if (earlier?.kind.section === 'resources' && words.has(earlier.id))
-      session.say('warning', `the script replaced the existing ${earlier.kind.name} ${earlier.id}`);
+const idsIn = ({ objects }: Workspace): Set<string> => new Set(objects.map(({ id }) => id));
+
+/** The names of the existing resources that a file would change. */
+async function replacedBy(scriptSession: Session, file: string, isOlder: (id: string) => boolean): Promise<string[]> {
+  try {
+    const changed = await stageStatements(scriptSession, await scriptSession.workspace(), readFileSync(file, 'utf8'));
+    return changed.flatMap(({ id, name }) => (isOlder(id) ? name : []));
+  } finally {
+    scriptSession.dropWorkspace();
   }
-  return true;
 }

@@ -8,6 +8,7 @@ import { command } from '../../level.js';
 import type { Session } from '../../session.js';
 import { SCRIPT_ARGUMENTS } from './arguments.js';
 import { catalogOf } from './catalog.js';
+import { replacementRefusal, stageStatements } from './replaced.js';
 
 const ACTIONS = list(
   'action',
@@ -68,19 +69,14 @@ export async function verifyScript(session: Session, script: Script, given: User
 
 /** Enters the statements as `run` does, with `load update`, and verifies the result without committing it. */
 async function verifyConfiguration(session: Session, actions: readonly Action[]): Promise<void> {
-  const [{ Transaction }, { readStatements }, { update }] = await Promise.all([
-    import('../../../lib/editing/transaction.js'),
-    import('../configure/statements.js'),
-    import('../../../lib/editing/edits.js'),
-  ]);
+  const { Transaction } = await import('../../../lib/editing/transaction.js');
   const { Workspace } = await import('../../../lib/editing/workspace.js');
   const client = await session.cib();
-  const transaction = new Transaction(client, await Workspace.open(client), {
-    now: session.now,
-    checks: await checkSettings(session),
-  });
-  const drafts = await readStatements(session, transaction.edits, actions.map(commandsOf).join(''));
-  update(transaction.edits, drafts, [], () => {}, true);
+  const workspace = await Workspace.open(client);
+  const transaction = new Transaction(client, workspace, { now: session.now, checks: await checkSettings(session) });
+  const replaced = await stageStatements(session, workspace, actions.map(commandsOf).join(''));
+  if (replaced.length > 0 && !session.options.force && !actions.some(({ force }) => force))
+    throw new CibError('EEXIST', replacementRefusal(replaced.map(({ name }) => name)));
   const { violations, findings } = await transaction.verify();
   const problems = [...violations, ...findings.filter(({ level }) => level === 'error')].map(({ text }) => text);
   if (problems.length > 0) throw new CibError('EINVAL', problems[0] as string, {}, problems.slice(1));

@@ -314,15 +314,29 @@ t.test('the script health prints the findings of the health check', async (t) =>
   t.match(output(), findings);
 });
 
-t.test('a script warns if it changes an existing resource', async (t) => {
-  const script = 'version: 2.2\nparameters:\n  - name: id\nactions:\n  - cib: primitive {{id}} Dummy\n';
-  const { on } = scripted(t.testdir(), { 'one/main.yml': script });
-  for (const [id, warnings] of [
-    ['fresh', null],
-    ['vip', ['WARNING: the script replaced the existing primitive vip']],
-    ['vip', null],
+t.test('a script needs force to replace an existing resource', async (t) => {
+  const header = 'version: 2.2\nparameters:\n  - name: id\nactions:\n  - cib: primitive {{id}} Dummy\n';
+  const { on } = scripted(t.testdir(), {
+    'one/main.yml': header,
+    'forced/main.yml': `${header.replace('Dummy', 'Dummy meta priority=1')}    force: true\n`,
+    'twice/main.yml': `${header}  - crm: configure show\n  - cib: primitive {{id}} Dummy meta priority=2\n`,
+  });
+  const before = readFileSync(on.file, 'utf8');
+  for (const verb of ['verify', 'run']) {
+    t.notOk(await on.run(`script ${verb} one id=vip`));
+    t.match(on.output(), /would replace the existing primitive vip.*--force/);
+  }
+  t.equal(readFileSync(on.file, 'utf8'), before);
+  const replaced = ['WARNING: the script replaced the existing primitive vip'];
+  for (const [line, warnings] of [
+    ['script run one id=fresh', null],
+    ['script run one id=fresh', null],
+    ['script run twice id=own', null],
+    ['--force script run one id=vip', replaced],
+    ['script run one id=vip', null],
+    ['script run forced id=vip', replaced],
   ] as const) {
-    t.ok(await on.run(`script run one id=${id}`));
-    t.same(on.output().match(/WARNING.*/g), warnings, id);
+    t.ok(await on.run(line), line);
+    t.same(on.output().match(/WARNING.*/g), warnings, line);
   }
 });
