@@ -8,6 +8,7 @@ import { serializePretty } from '../../../cib/xml/serialize.js';
 import { SecretFiles } from '../../../lib/agents/secret-files.js';
 import { runsPacemaker } from '../../../lib/clients/cib/client.js';
 import { readSecrets } from '../../../lib/clients/cib/secrets.js';
+import { SBD_FILES } from '../../../lib/clients/sbd/sysconfig.js';
 import { tar } from '../../../lib/history/report/files.js';
 import { compress } from '../../../lib/os/fs/compression.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
@@ -24,6 +25,10 @@ export const VERSION = '1';
 
 /** The archive's directory of secrets, with a file `RESOURCE/PARAMETER` for each. */
 export const SECRETS = 'secrets';
+
+/** The archive's names of the SBD settings, and of the certificates for the quorum device. */
+export const SBD = 'sbd';
+export const CERTIFICATES = 'qdevice_nssdb';
 
 /** A file or directory in a backup. */
 export interface BackupPart {
@@ -46,6 +51,7 @@ export function partsOf(context: PcsContext): readonly BackupPart[] {
     ...more,
   });
   const cib = join(placeOf(env, 'cib_dir', PATHS.state), 'cib.xml');
+  const sbdFiles = SBD_FILES.map((path) => placeOf(env, 'sbd_config', path));
   return [
     part('cib.xml', cib, { isRequired: true, mode: 0o600, owner: 'hacluster' }),
     part('corosync_authkey', placeOf(env, 'corosync_authkey_file', PATHS.corosyncKey), { mode: 0o400 }),
@@ -56,6 +62,8 @@ export function partsOf(context: PcsContext): readonly BackupPart[] {
     part('corosync.conf', pathOf(context), { isRequired: true }),
     part('uidgid.d', placeOf(env, 'corosync_uidgid_dir', '/etc/corosync/uidgid.d')),
     part('pcs_settings.conf', placeOf(env, 'pcsd_settings_conf_location', PATHS.settings)),
+    part(SBD, sbdFiles.find((path) => existsSync(path)) ?? (sbdFiles.at(-1) as string)),
+    part(CERTIFICATES, placeOf(env, 'corosync_qdevice_net_client_certs_dir', PATHS.qdevice), { mode: 0o600 }),
   ];
 }
 

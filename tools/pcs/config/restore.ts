@@ -1,4 +1,4 @@
-import { lchownSync, mkdirSync, rmSync } from 'node:fs';
+import { existsSync, lchownSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError } from '../../../cib/result/error.js';
 import { SecretFiles, whyNotStorable } from '../../../lib/agents/secret-files.js';
@@ -18,7 +18,7 @@ import { nodeNames } from '../corosync/save.js';
 import { listed } from '../output/text.js';
 import { requestOrReport } from '../pcsd/client.js';
 import { localServices } from '../system/services.js';
-import { type BackupPart, partsOf, SECRETS, VERSION } from './backup.js';
+import { type BackupPart, CERTIFICATES, partsOf, SBD, SECRETS, VERSION } from './backup.js';
 
 /** Restores an archive from `pcs config backup`. */
 
@@ -85,6 +85,12 @@ async function restoreLocal(context: PcsContext, files: Files): Promise<void> {
   try {
     await restoreSecrets(context, files);
     for (const part of partsOf(context)) {
+      if (part.name === SBD) {
+        offerSbd(context, files, part);
+        continue;
+      }
+      // The quorum device is not restored, and may no longer accept older certificates.
+      if (part.name === CERTIFICATES && existsSync(part.path) && readdirSync(part.path).length > 0) continue;
       for (const [name, content] of files) {
         if (name !== part.name && !name.startsWith(`${part.name}/`)) continue;
         restoreFile(join(part.path, name.slice(part.name.length)), content, part, isLab(context.env));
@@ -99,6 +105,26 @@ async function restoreLocal(context: PcsContext, files: Files): Promise<void> {
   const isDisabled = (await services.state(undefined, 'pacemaker')).enabled === 'disabled';
   if (isDisabled && pathOf(context) === PATHS.corosync)
     context.reports.warning("The cluster does not start at boot on this node: run 'pcs cluster enable'");
+}
+
+/** Each node has its own name in `SBD_OPTS`. */
+const commonSettings = (text: string): string =>
+  text
+    .split('\n')
+    .filter((line) => /^\s*(?:export\s+)?(?!SBD_OPTS=)\w+=/.test(line))
+    .sort()
+    .join('\n');
+
+/** The settings are one node's. With another node's name or watchdog, sbd would not fence this one. */
+function offerSbd(context: PcsContext, files: Files, part: BackupPart): void {
+  const saved = files.get(SBD);
+  const own = existsSync(part.path) ? readFileSync(part.path, 'utf8') : '';
+  if (!saved || commonSettings(String(saved)) === commonSettings(own)) return;
+  const copy = `${part.path}.from-backup`;
+  restoreFile(copy, saved, part, isLab(context.env));
+  context.reports.warning(
+    `This node's SBD settings differ from the backup's, which are in ${copy}: to use them, adapt the node's name and watchdog, and move that file to ${part.path}`,
+  );
 }
 
 /** The cluster imports the files when it starts. A backup without secrets leaves them as they are. */

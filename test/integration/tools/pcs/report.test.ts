@@ -1,6 +1,6 @@
 /** Archives: cluster reports and configuration backups. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import t from 'tap';
@@ -36,6 +36,8 @@ t.test('pcs config backup', { skip }, async (t) => {
     PCS_SETTINGS_corosync_authkey_file: at('none'),
     PCS_SETTINGS_pacemaker_authkey_file: at('none'),
     PCS_SETTINGS_pcsd_settings_conf_location: at('none'),
+    PCS_SETTINGS_sbd_config: at('sbd'),
+    PCS_SETTINGS_corosync_qdevice_net_client_certs_dir: at('nssdb'),
   };
   t.match(await pcs(`config backup ${at('new')}`, { env }), {
     code: 1,
@@ -65,6 +67,28 @@ t.test('pcs config backup', { skip }, async (t) => {
     stderr: /^$/,
   });
   t.equal(readFileSync(at('corosync.conf'), 'utf8'), 'totem {}');
+
+  const settings = (name: string): string => `SBD_DEVICE=/dev/disk\nSBD_OPTS="-n ${name}"\n`;
+  const restore = () => pcs(`config restore ${at('whole.tar.bz2')} --local`, node);
+  mkdirSync(at('nssdb'));
+  writeFileSync(at('nssdb/key4.db'), 'key');
+  writeFileSync(at('sbd'), settings('n1'));
+  t.match(await pcs(`config backup ${at('whole')}`, { env }), { code: 0, stderr: '' });
+  t.equal(spawnSync('tar', ['-xjOf', at('whole.tar.bz2'), 'sbd'], { encoding: 'utf8' }).stdout, settings('n1'));
+  writeFileSync(at('nssdb/key4.db'), 'renewed');
+  writeFileSync(at('sbd'), settings('n2'));
+  t.match(await restore(), { code: 0, stderr: /^$/ });
+  t.equal(readFileSync(at('nssdb/key4.db'), 'utf8'), 'renewed', 'a node keeps its certificates');
+  t.equal(readFileSync(at('sbd'), 'utf8'), settings('n2'), 'and its name on the disk');
+  rmSync(at('nssdb'), { recursive: true });
+  writeFileSync(at('sbd'), '# sample\n');
+  t.match(await restore(), { code: 0, stderr: /SBD settings differ.*sbd\.from-backup/ });
+  t.equal(readFileSync(at('nssdb/key4.db'), 'utf8'), 'key');
+  t.equal(statSync(at('nssdb/key4.db')).mode & 0o777, 0o600);
+  t.same(
+    [at('sbd'), at('sbd.from-backup')].map((path) => readFileSync(path, 'utf8')),
+    ['# sample\n', settings('n1')],
+  );
 });
 
 t.test('pcs cluster config calls a node without a name by its address', async (t) => {
