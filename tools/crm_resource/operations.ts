@@ -5,7 +5,7 @@ import { whereActive } from '../../cib/cluster/kinds/status.js';
 import { agentCapabilities } from '../../cib/cluster/model/agent.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { historiesIn } from '../../cib/cluster/model/history.js';
-import { isPrimitive, printableId } from '../../cib/cluster/model/relations.js';
+import { isPrimitive, primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
 import { findNode } from '../../cib/cluster/nodes.js';
 import { int } from '../../cib/number/int.js';
@@ -17,6 +17,9 @@ import { lookup } from '../../lib/waiting/waiting.js';
 import type { ClusterJob } from './job.js';
 import { lines } from './report.js';
 
+/** These agents take a node for idle unless a line ends in `pending`, as on Pacemaker 2.1. */
+const LEGACY_READERS: readonly string[] = ['azure-events', 'azure-events-az'];
+
 /** --list-operations and --list-all-operations. */
 export function listOperations({ request, cluster, node, report }: ClusterJob): undefined {
   const found = findOperations(cluster, {
@@ -26,8 +29,10 @@ export function listOperations({ request, cluster, node, report }: ClusterJob): 
   });
   if (found.length === 0) return;
   const shown = found.map((operation) => ({ ...operation, resource: lookup(cluster, operation.id, 'history') }));
+  const hasLegacyReader = primitivesOf(cluster).some(({ agent }) => LEGACY_READERS.includes(agent.type));
+  const spelled = (line: string): string => (hasLegacyReader ? line.replace(/Pending$/, 'pending') : line);
   report.show({
-    text: () => lines(shown.map(operationText)),
+    text: () => lines(shown.map(operationText).map(spelled)),
     xml: () => [new Element('operations', {}, shown.map(operationXml))],
   });
 }
