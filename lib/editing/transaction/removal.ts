@@ -151,7 +151,7 @@ export class OrderedRemoval {
     });
     this.checkHold(cluster?.cib);
     const left = cluster ? notStoppedIn(cluster) : ids;
-    this.throwUnlessForced(left, 'did not stop', cluster && failedStopLines(primitivesOf(cluster)));
+    this.throwUnlessForced(left, 'did not stop', cluster ? failedStopLines(primitivesOf(cluster)) : []);
     for (const id of left) this.abandoned.add(id);
     return true;
   }

@@ -7,7 +7,7 @@ t.test("a pending operation is listed in the spelling that Azure's event agents 
     ['Dummy', 'Pending'],
     ['azure-events', 'pending'],
     ['azure-events-az', 'pending'],
-  ]) {
+  ] as const) {
     const resources = `${primitive('db')}<primitive id="events" class="ocf" provider="heartbeat" type="${type}"/>`;
     const cluster = new SteppedCluster(t.testdir(), onlineCib({ resources }));
     for (const entry of cluster.root.walk())
