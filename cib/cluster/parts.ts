@@ -116,22 +116,29 @@ export class Parts {
     return this.byId.get(withoutInstance(id ?? '')) ?? this.shared;
   }
 
-  /** The CIB with only the shared objects and these parts, and their status. It shares elements with the whole. */
-  view(chosen: Iterable<Part>): Element {
+  /**
+   * The CIB with only the shared objects and these parts, and their status. It shares elements with the whole.
+   * @param cib has the same configuration, and perhaps another status
+   */
+  view(chosen: Iterable<Part>, cib = this.cib): Element {
     const parts = [...new Set([this.shared, ...chosen])];
     const copyOf = (element: Element, isInStatus: boolean): Element => {
       const copy = element.cloneShallow();
-      const list = this.listIn(element, isInStatus);
+      const list = this.listIn(element, isInStatus, !isInStatus || cib === this.cib);
       if (!list)
         for (const child of element.elements()) copy.append(copyOf(child, isInStatus || child.name === 'status'));
       const positions = parts.flatMap((part) => list?.get(part) ?? []).sort((a, b) => a - b);
       for (const at of positions) copy.children.push(element.children[at] as Element);
       return copy;
     };
-    return copyOf(this.cib, false);
+    return copyOf(cib, false);
   }
 
-  private listIn(element: Element, isInStatus: boolean): ReadonlyMap<Part, readonly number[]> | undefined {
+  private listIn(
+    element: Element,
+    isInStatus: boolean,
+    isFixed: boolean,
+  ): ReadonlyMap<Part, readonly number[]> | undefined {
     const hasScores = isInStatus && element.name === 'instance_attributes' && !this.readsState;
     if (!hasScores && !SECTIONS.has(element.name) && element.name !== 'lrm_resources') return undefined;
     const known = this.lists.get(element);
@@ -142,7 +149,7 @@ export class Parts {
       const part = this.partOf(hasScores ? /^master-(.*)/.exec(child.get('name') ?? '')?.[1] : child.id);
       if (!list.get(part)?.push(at)) list.set(part, [at]);
     }
-    this.lists.set(element, list);
+    if (isFixed) this.lists.set(element, list);
     return list;
   }
 }

@@ -37,6 +37,9 @@ export type Relation = 'edited' | 'reverted' | 'independent';
  * The earlier version of each entry that has one. Ids only break ties, because crm generates them by position.
  */
 export function matchEntries(before: Entries, after: Entries, relation: Relation): Map<Node, Match<Node>> {
+  // A comparison of two versions uses the base as the third.
+  if (before.nodes.length === after.nodes.length && before.nodes.every((node, at) => node === after.nodes[at]))
+    return new Map(before.nodes.map((node) => [node, { earlier: node }]));
   const pairing = new Pairing(before.nodes, after.nodes);
   const pairBy = (read: Read, doubt?: DoubtOf<Node>): void =>
     pairing.by(

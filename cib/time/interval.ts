@@ -23,6 +23,8 @@ const UNITS: readonly [prefix: RegExp, multiplier: bigint, divisor: bigint][] = 
  * @throws CibError `bad_input`, `EINVAL` or `ERANGE`
  */
 export function parseInterval(text: string, report?: ReportFinding): number {
+  // The usual form cannot overflow, so it needs no 64-bit arithmetic.
+  if (/^\d{1,6}s?$/.test(text)) return 1000 * Number.parseInt(text, 10);
   if (text[0] === 'P') return durationInterval(text, report);
   const scanned = scanInteger(text);
   const units = scanned?.rest.replace(/^[\d.]*[ \t\n\v\f\r]*/, '');

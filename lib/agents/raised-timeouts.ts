@@ -50,11 +50,11 @@ export function raisedTimeouts(
     .filter((name) => !configured.some((op) => op.name === name))
     .map((name) => ({ name, intervalMs: 0, element: undefined }));
   return [...configured, ...implied].flatMap(({ name, intervalMs, element }) => {
-    const isOwn = hasOwnTimeout(element, timeoutIn);
-    const given = timeoutIn(resource.operationMeta(name, intervalMs));
     const advisedMs = adviceFor(advice, name);
+    if (!advisedMs || hasOwnTimeout(element, timeoutIn)) return [];
+    const given = timeoutIn(resource.operationMeta(name, intervalMs));
     const isRaised =
-      takesAdvice(name, isOwn ? 'own' : given === undefined ? 'none' : 'op_defaults') &&
+      takesAdvice(name, given === undefined ? 'none' : 'op_defaults') &&
       advisedMs > (millisecondsOf(given ?? '0') || DEFAULT_TIMEOUT_MS);
     return isRaised ? { name, element, advisedMs } : [];
   });

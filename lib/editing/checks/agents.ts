@@ -2,6 +2,7 @@ import { MEMBERS } from '../../../cib/document/elements.js';
 import { isTrue } from '../../../cib/options/boolean.js';
 import { FENCING_PARAMETERS } from '../../../cib/options/fencing.js';
 import { PRIMITIVE_META } from '../../../cib/options/primitive.js';
+import { memoized } from '../../../cib/order/memo.js';
 import { type AgentName, agentName, agentText } from '../../../cib/view/agent.js';
 import { clusterOptions, mayBe, type ResourceView, resourceView, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -19,6 +20,9 @@ import type { ConfiguredObject } from '../objects/configured.js';
 import type { Workspace } from '../workspace/workspace.js';
 import { type CheckFinding, didYouMean, finding, findingOn, type Hint } from './finding.js';
 import type { ObjectScope } from './scope.js';
+
+/** By the name of a missing agent, which many resources may use. */
+const suggestionsBy = memoized((_: ObjectScope['settings']['agents']) => new Map<string, string | undefined>());
 
 /** Check a primitive or template against its agent's metadata. */
 export async function checkAgent(
@@ -40,7 +44,9 @@ export async function checkAgent(
     if (ignoreMissing || !isSymmetric) return [];
     if (await agents.isInstalled(agent))
       return [{ ...finding('agent-metadata-invalid', `${name}: returned no valid meta-data`), detail: name }];
-    const near = nearestAgent(agent, await agents.installed());
+    const suggestions = suggestionsBy(agents);
+    if (!suggestions.has(name)) suggestions.set(name, nearestAgent(agent, await agents.installed()));
+    const near = suggestions.get(name);
     return [{ ...finding('agent-missing', `${name}: no such resource agent`), detail: name, ...didYouMean(near) }];
   }
   if (metadata.short === STAND_IN_DESCRIPTION) return [];

@@ -11,6 +11,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import type { InstalledScheduler } from '../../clients/cib/capabilities.js';
 import { FEWEST_ABORTS, USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
 import { wholeTransition } from '../../prediction/engine/change.js';
+import { scheduleWithLoads } from '../../prediction/engine/loads.js';
 import type { ScheduledChange } from '../../prediction/exposure.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import { schedule } from '../../scheduler/schedule.js';
@@ -150,7 +151,7 @@ export function unknownImpact(error: unknown): Impact {
 async function scheduleBoth(given: Element, changed: Element, now: number, renames?: Renames): Promise<Runs> {
   const cibs = { before: (await upgradeConfigured(given)).root, after: (await upgradeConfigured(changed)).root };
   const primitives = { before: primitivesIn(cibs.before), after: primitivesIn(cibs.after) };
-  const after = schedule(cibs.after, { now });
+  const after = scheduleWithLoads(cibs.after, { now });
   const wanted = effectsOf(after);
   const before = !stallOf(after) && areAllNew(wanted, primitives) ? undefined : schedule(cibs.before, { now });
   const alreadyPending = new Set((before ? effectsOf(before) : []).map(keyOf));

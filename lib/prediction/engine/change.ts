@@ -2,6 +2,7 @@
  * Plays the cluster's reaction to a change, for a plan. Every action succeeds. As in the DC, the scheduler runs again
  * only after an abort, so a transition that nothing can abort is read from its graph, without a copy of the status.
  */
+
 import type { Action } from '../../../cib/cluster/model/action.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { bundleOf, isPrimitive, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -13,6 +14,7 @@ import { stallOf } from '../../scheduler/graph/stall.js';
 import { type AgentModel, maySetScore } from './agent-model.js';
 import { completePending } from './history.js';
 import { abortsTransition, isAborted } from './idle.js';
+import { movingParts } from './moving-parts.js';
 import { type PlayedOperation, play } from './play.js';
 import { transitionLimit, worldOf } from './predict.js';
 import { hasScore } from './promotion.js';
@@ -97,6 +99,7 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
     created = worldOf(first, workingExcept(unfenceable), agents);
     if (options.explains) created.run = { ...created.run, explain: true };
     created.facts.strays = strays;
+    if (strays.length === 0) created.partialRun = (cib, run) => movingParts(first)?.(cib, run);
     completePending(created);
     return created;
   };

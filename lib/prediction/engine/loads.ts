@@ -1,8 +1,8 @@
 /** What the scheduler knows when it begins to assign resources, and how the nodes' load then grows. */
 import type { Cluster, RunOptions } from '../../../cib/cluster/model/cluster.js';
-import { withinAll } from '../../../cib/cluster/model/relations.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
-import type { PresentCluster } from '../../../cib/cluster/model/tense.js';
+import { cloneOf, withinAll } from '../../../cib/cluster/model/relations.js';
+import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
+import type { PredictedCib, PredictedCluster, PresentCluster } from '../../../cib/cluster/model/tense.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { schedule } from '../../scheduler/schedule.js';
 import type { Prediction } from './predict.js';
@@ -24,11 +24,15 @@ export interface Assignment {
 const recorded = new WeakMap<Cluster, Assignment>();
 
 /** As `schedule`. It saves `assignmentOf` a run of its own. */
-export function scheduleWithLoads(cib: Element, run: RunOptions): PresentCluster {
+export function scheduleWithLoads(cib: PredictedCib, run: RunOptions): PredictedCluster;
+export function scheduleWithLoads(cib: Element, run: RunOptions): PresentCluster;
+export function scheduleWithLoads(cib: Element, run: RunOptions): Cluster {
   const assignment = record(cib, run);
   recorded.set(assignment.cluster, assignment);
-  return assignment.cluster as PresentCluster;
+  return assignment.cluster;
 }
+
+export const recordedAssignment = (cluster: Cluster): Assignment | undefined => recorded.get(cluster);
 
 export const assignmentOf = ({ cluster, cib, run }: Prediction): Assignment =>
   recorded.get(cluster) ?? record(cib, run);
@@ -71,4 +75,20 @@ export function withOmittedLoad(loads: Assignment['loads']): (resource: Resource
     for (const [at, node] of nodes.entries()) node.omittedLoad = (load.before[at] ?? 0) - (included[at] ?? 0);
     included = included.map((sum, at) => sum + (load.added[at] ?? 0));
   };
+}
+
+/** Whether the primitive's node scores are tied, so that a change in the nodes' load could move it. */
+export function isPlacedByLoad(primitive: Primitive): boolean {
+  const { assigned, candidates } = primitive;
+  const score = assigned && candidates.scoreOn(assigned);
+  if (score === undefined || (score > 0 && !cloneOf(primitive)?.unique)) return false;
+  return candidates.scores.filter((other) => other === score).length > 1;
+}
+
+/** A clone with several instances to a node spreads them over the nodes that remain. */
+export function isMobile(primitive: Primitive): boolean {
+  const clone = cloneOf(primitive);
+  return (
+    isPlacedByLoad(primitive) || primitive.failed || (clone !== undefined && (clone.unique || clone.cloneNodeMax > 1))
+  );
 }

@@ -4,14 +4,14 @@
  */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { PredictedCib } from '../../../cib/cluster/model/tense.js';
 import { type Part, Parts } from '../../../cib/cluster/parts.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { orderingCycles } from '../../scheduler/orderings/cycles.js';
 import { attributeOf } from './attributes.js';
-import { type Assignment, assignmentOf, withOmittedLoad } from './loads.js';
+import { type Assignment, assignmentOf, isMobile, isPlacedByLoad, withOmittedLoad } from './loads.js';
 import { type Prediction, predict } from './predict.js';
 import { nextQuorum } from './quorum.js';
 import { hasPlainNodes, type Risk, riskOf } from './risk.js';
@@ -150,22 +150,6 @@ function risksOf({ facts }: Prediction, parts: Parts, assignment: Assignment): M
       part,
       isPlain && !sensitive.has(part) ? riskOf(part, services.get(part) ?? [], assignment) : 'sensitive',
     ]),
-  );
-}
-
-/** Whether the primitive's node scores are tied, so that a change in the nodes' load could move it. */
-function isPlacedByLoad(primitive: Primitive): boolean {
-  const { assigned, candidates } = primitive;
-  const score = assigned && candidates.scoreOn(assigned);
-  if (score === undefined || (score > 0 && !cloneOf(primitive)?.unique)) return false;
-  return candidates.scores.filter((other) => other === score).length > 1;
-}
-
-/** A clone with several instances to a node spreads them over the nodes that remain. */
-function isMobile(primitive: Primitive): boolean {
-  const clone = cloneOf(primitive);
-  return (
-    isPlacedByLoad(primitive) || primitive.failed || (clone !== undefined && (clone.unique || clone.cloneNodeMax > 1))
   );
 }
 

@@ -93,6 +93,7 @@ export function baseline(
   const { cib, nodes } = cluster;
   const members = nodes.filter(({ kind }) => kind === 'cluster');
   const world = worldOf(cluster, infrastructure, agents);
+  world.recordsLoads = true;
   // A configuration that Pacemaker has not run is meant for our DC.
   if (dcVersionOf(cib) === undefined || hasMetronomeDc(cib)) world.run = { ...world.run, recordsDestinations: true };
   const isNew = hasNeverRun(cib);

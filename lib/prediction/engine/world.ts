@@ -1,4 +1,5 @@
 /** The state of a predicted cluster: its CIB, and the facts that no CIB records. */
+
 import type { RunOptions } from '../../../cib/cluster/model/cluster.js';
 import { ConfigurationCache } from '../../../cib/cluster/model/configuration-cache.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -14,6 +15,7 @@ import { schedule } from '../../scheduler/schedule.js';
 import type { ActionTimes } from '../../simulation/execute.js';
 import { SimulatedCluster } from '../../simulation/simulated-cluster.js';
 import type { AgentModel } from './agent-model.js';
+import { scheduleWithLoads } from './loads.js';
 import { nextQuorum, type QuorumState } from './quorum.js';
 
 export interface FencingAnswer {
@@ -87,6 +89,9 @@ export interface WorldState {
   readonly times?: ActionTimes;
 }
 
+/** Schedules only some of the resources. Undefined if the result reaches beyond them. */
+export type PartialRun = (cib: Element, run: RunOptions) => PredictedCluster | undefined;
+
 export const instanceKey = ({ unique, id, xml }: Resource, node: Node): string =>
   `${unique ? id : xml.id} ${node.name}`;
 
@@ -109,6 +114,10 @@ export class World {
   readonly fencingProblems = new Map<string, string>();
   /** No fencing completes, as in the first seconds after a split. */
   isFencingPending = false;
+  /** Its idle state will be audited, which needs the nodes' loads. */
+  recordsLoads = false;
+  /** Serves until it first declines. */
+  partialRun: PartialRun | undefined;
   infrastructure: Infrastructure;
   run: RunOptions;
   simulated: SimulatedCluster;
@@ -143,7 +152,9 @@ export class World {
     for (const state of this.cib.child('status')?.elements('node_state') ?? [])
       if (this.facts.off.has(state.get('uname') ?? '') && !state.has('in_ccm') && state.children.length === 0)
         state.remove();
-    return schedule(this.cib, this.run);
+    const part = this.partialRun?.(this.cib, this.run);
+    if (!part) this.partialRun = undefined;
+    return part ?? (this.recordsLoads ? scheduleWithLoads : schedule)(this.cib, this.run);
   }
 
   setConfiguration(configuration: Element): void {

@@ -1,4 +1,5 @@
 /** Audits and plans simulate only parts of a cluster. Their results must be those of whole simulations. */
+
 import t from 'tap';
 import { withoutInstance } from '../../../../cib/cluster/find.js';
 import { cloneOf, primitivesOf } from '../../../../cib/cluster/model/relations.js';
@@ -6,8 +7,11 @@ import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { audit, type Consequence, onlineNodes } from '../../../../lib/prediction/audit.js';
+import { EXTREME_AGENTS, FEWEST_ABORTS, USUAL_AGENTS } from '../../../../lib/prediction/engine/agent-model.js';
+import { type Reaction, reactionTo } from '../../../../lib/prediction/engine/change.js';
 import { effectsOf } from '../../../../lib/prediction/engine/effects.js';
 import type { ClusterEvent } from '../../../../lib/prediction/engine/events.js';
+import { scheduleWithLoads } from '../../../../lib/prediction/engine/loads.js';
 import { isConfinedTo, Shortcuts } from '../../../../lib/prediction/engine/parts.js';
 import { type Prediction, predict } from '../../../../lib/prediction/engine/predict.js';
 import { addedExposures } from '../../../../lib/prediction/exposure.js';
@@ -174,4 +178,46 @@ t.test('a primary whose replicas may not be promoted is not safe', async (t) => 
     [...audit(start, { nodes: true, resources: false, isAboutOutages: true })].flatMap(({ unpromoted }) => unpromoted),
     ['db'],
   );
+});
+
+/** The changes that set much in motion. */
+const CHANGES: readonly (readonly [owner: string, set: string, name: string, value: string])[] = [
+  ['node', 'instance_attributes', 'standby', 'on'],
+  ['node', 'instance_attributes', 'standby', 'on'],
+  ['primitive', 'instance_attributes', 'drawn', '1'],
+  ['primitive', 'meta_attributes', 'target-role', 'Stopped'],
+  ['clone', 'meta_attributes', 'target-role', 'Unpromoted'],
+];
+
+const stepsOf = ({ transitions, isEndless }: Reaction) => ({
+  isEndless,
+  steps: transitions.map(({ operations }) =>
+    operations.map(({ task, primitive, node }) => `${task} ${primitive.id} ${node.name}`).sort(),
+  ),
+});
+
+t.test("a change's later transitions are the same if only its moving parts are scheduled", async (t) => {
+  let narrowed = 0;
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + seedsOr(40); seed++) {
+    const random = new Random(seed);
+    const { statements } = drawWideLayout(random);
+    const start = aged(await cibOf(statements), random);
+    const cib = start.cib.clone();
+    for (let left = random.pick([1, 1, 2]); left > 0; left--) {
+      const [tag, set, name, value] = random.pick(CHANGES);
+      const owners = [...(cib.child('configuration')?.walk() ?? [])].filter((each) => each.name === tag);
+      const xml = `<${set} id="drawn-${left}" score="INFINITY"><nvpair id="drawn-${left}-1" name="${name}" value="${value}"/></${set}>`;
+      if (owners.length > 0) random.pick(owners).append(parseXml(xml));
+    }
+    const run = { now: start.run.now, safeguards: random.chance(0.5) };
+    for (const agents of [USUAL_AGENTS, FEWEST_ABORTS, ...EXTREME_AGENTS]) {
+      // Without the recorded loads, there is no shortcut.
+      const whole = reactionTo(schedule(cib, run), { agents });
+      const partial = reactionTo(scheduleWithLoads(cib, run), { agents });
+      t.strictSame(stepsOf(partial), stepsOf(whole), `SEED=${seed}`, { statements });
+      const sizes = partial.transitions.map(({ cluster }) => cluster.resources.length);
+      if (new Set(sizes).size > 1) narrowed++;
+    }
+  }
+  t.ok(narrowed > 0, `${narrowed} reactions took the shortcut`);
 });
