@@ -3,6 +3,7 @@
 import { recordedId } from '../../../cib/cluster/find.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { groupBy } from '../../../cib/order/lists.js';
+import { memoized } from '../../../cib/order/memo.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { AgentModel } from '../../prediction/engine/agent-model.js';
 import {
@@ -13,6 +14,7 @@ import {
   wholeTransition,
 } from '../../prediction/engine/change.js';
 import { scheduleWithLoads } from '../../prediction/engine/loads.js';
+import { movingParts } from '../../prediction/engine/moving-parts.js';
 import { withStatus } from './edits.js';
 import type { Effect } from './impact.js';
 import { isRoleChange, type NetEffects, nameIn, netEffects } from './net.js';
@@ -64,6 +66,11 @@ const namesAllNodes = (summary: readonly Effect[], net: readonly Effect[]): bool
 const unlistedRoleChanges = (summary: readonly Effect[], net: readonly Effect[]): Effect[] =>
   net.filter(isRoleChange).filter(({ to }) => !summary.some((each) => isRoleChange(each) && each.to === to));
 
+/** The scores of the resources that have an action. */
+const recordOfFirst = memoized(
+  (after: Cluster): Cluster => movingParts(after)?.(after.cib, { now: after.run.now, explain: true }) ?? after,
+);
+
 /**
  * The effects of a course, by resource. A resource keeps its lines of the transition summary if it ends as they say.
  * @param summary of `commit.after`, with the causes
@@ -82,7 +89,7 @@ export function effectsOfCourse(course: Course, summary: readonly Effect[]): Eff
   // The status of a later transition has changed since, so only a replay gives its record.
   const recordAt = (at: number): Cluster =>
     transitions[at]?.cluster === commit.after
-      ? commit.after
+      ? recordOfFirst(commit.after)
       : ((replay ??= courseOf(commit, agents, { explains: true })).transitions[at] as Transition).cluster;
   const laterCauses = (name: string, { from }: Effect): string | readonly string[] | undefined => {
     if (held.has(name)) return commit.hold?.cause;
