@@ -7,11 +7,10 @@ const NAME = '([A-Za-z_][A-Za-z0-9_.-]*)';
 /** An attribute value in printable ASCII. */
 const VALUE = (quote: string) => `${quote}([^${quote}<\\u0000-\\u001f\\u007f-\\uffff]*)${quote}`;
 
-/** The beginning of a tag: whether it is an end tag, and the name. */
-const TAG = new RegExp(`${SPACE}*<(/?)${NAME}`, 'y');
+/** The beginning of a start tag or end tag. */
+const TAG = new RegExp(`${SPACE}*</?${NAME}`, 'y');
 const ATTRIBUTE = new RegExp(`${SPACE}+${NAME}=(?:${VALUE('"')}|${VALUE("'")})`, 'y');
-/** The end of a tag: whether the element is empty. */
-const END = new RegExp(`${SPACE}*(/?)>`, 'y');
+const END = new RegExp(`${SPACE}*/?>`, 'y');
 const REST = new RegExp(`${SPACE}*$`, 'y');
 
 const REFERENCE = /&([a-z]*);?/g;
@@ -73,23 +72,26 @@ class Scanner {
   private line = 1;
   /** Offset of the first newline that is not counted in `line`. */
   private newline: number;
+  private readonly hasReferences: boolean;
+  private readonly lastOfShape = new Map<Shape, readonly string[]>();
 
   constructor(private readonly text: string) {
     this.newline = text.indexOf('\n');
+    this.hasReferences = text.includes('&');
   }
 
   document(maxDepth: number, maxChildren: number): Element | undefined {
     let parent: Element | undefined;
     let depth = 0;
     for (;;) {
-      const tag = this.match(TAG);
-      if (!tag) return undefined;
-      const name = tag[2] as string;
-      if (tag[1] === '/') {
-        const end = this.match(END);
-        if (!parent || parent.name !== name || end?.[1] !== '') return undefined;
+      const start = this.text.indexOf('<', this.at) + 1;
+      if (!this.skip(TAG)) return undefined;
+      const isEndTag = this.text.charCodeAt(start) === SLASH;
+      const name = this.text.slice(isEndTag ? start + 1 : start, this.at);
+      if (isEndTag) {
+        if (!parent || parent.name !== name || !this.skip(END) || this.isEmptyTag()) return undefined;
         depth--;
-        if (!parent.parent) return this.match(REST) ? parent : undefined;
+        if (!parent.parent) return this.skip(REST) ? parent : undefined;
         parent = parent.parent;
         continue;
       }
@@ -100,12 +102,11 @@ class Scanner {
         parent.append(element);
         if (parent.children.length > maxChildren) return undefined;
       }
-      const isOpen = this.text.charCodeAt(this.at - 2) !== SLASH;
-      if (isOpen) {
+      if (!this.isEmptyTag()) {
         parent = element;
         depth++;
       } else if (!parent) {
-        return this.match(REST) ? element : undefined;
+        return this.skip(REST) ? element : undefined;
       }
     }
   }
@@ -116,24 +117,35 @@ class Scanner {
     if (!shapes) return undefined;
     for (let i = 0; i < shapes.length; i++) {
       const shape = shapes[i] as Shape;
-      const found = this.match(shape.pattern);
-      if (!found) continue;
+      const start = this.at;
+      if (!this.skip(shape.pattern)) continue;
       if (i > 0) shapes.unshift(...shapes.splice(i, 1));
-      const flat = shape.flat.slice();
-      const plain = !found[0].includes('&');
-      for (let at = 1; at < flat.length; at += 2) {
-        const value = found[(at + 1) / 2] as string;
-        const decoded = plain ? value : expandEntities(value);
-        if (decoded === undefined) {
-          // Make all further matches fail.
-          this.at = this.text.length;
-          return undefined;
-        }
-        flat[at] = decoded;
-      }
-      return new Element(shape.name, flat);
+      const flat = this.attributesAt(start, shape);
+      if (flat) return new Element(shape.name, flat);
+      // Make all further matches fail.
+      this.at = this.text.length;
+      return undefined;
     }
     return undefined;
+  }
+
+  /** Reads the values of a tag that has a shape. Most repeat those of the last such tag, and share their strings. */
+  private attributesAt(start: number, shape: Shape): string[] | undefined {
+    const { text } = this;
+    const flat = (this.lastOfShape.get(shape) ?? shape.flat).slice();
+    let end = start - 1;
+    for (let at = 1; at < flat.length; at += 2) {
+      const from = text.indexOf('"', end + 1) + 1;
+      end = text.indexOf('"', from);
+      const last = flat[at] as string;
+      if (this.hasReferences) {
+        const value = expandEntities(text.slice(from, end));
+        if (value === undefined) return undefined;
+        flat[at] = value;
+      } else if (last.length !== end - from || !text.startsWith(last, from)) flat[at] = text.slice(from, end);
+    }
+    this.lastOfShape.set(shape, flat);
+    return flat;
   }
 
   private parseAttributes(name: string): Element | undefined {
@@ -145,7 +157,7 @@ class Scanner {
       if (decoded === undefined || element.flat.length > MAX_TAG_STRINGS || element.has(attribute)) return undefined;
       element.flat.push(attribute, decoded);
     }
-    if (!this.match(END)) return undefined;
+    if (!this.skip(END)) return undefined;
     if (
       element.flat.length <= MAX_SHAPE_STRINGS &&
       this.at - begin <= MAX_TAG_LENGTH &&
@@ -158,6 +170,19 @@ class Scanner {
       ]);
     }
     return element;
+  }
+
+  /** Whether the tag that was matched last ends with `/>`. */
+  private isEmptyTag(): boolean {
+    return this.text.charCodeAt(this.at - 2) === SLASH;
+  }
+
+  /** Like `match`, but allocates nothing. */
+  private skip(pattern: RegExp): boolean {
+    pattern.lastIndex = this.at;
+    if (!pattern.test(this.text)) return false;
+    this.at = pattern.lastIndex;
+    return true;
   }
 
   private match(pattern: RegExp): RegExpExecArray | null {

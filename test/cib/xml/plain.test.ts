@@ -35,6 +35,7 @@ t.test('the fast parser accepts plain documents', async (t) => {
     // Tags like earlier ones, and not quite
     '<a><b x="1" y="2"/><b x="&lt;3" y=""></b><b y="4" x="5"/><b x=\'6\' y="7"/><b\nx="8"\n\ny="9"/><b/></a>',
     '<a><b x.y="1"/><b xzy="2"/></a>',
+    '<a><b x="0"/><b x="12"/><b x="1"/><b x="13"/><b x="13"/><b x="14"/><b x=""/></a>',
   ];
   for (const text of texts) {
     const tree = parsePlain(text, 256);
@@ -56,6 +57,7 @@ t.test('other documents are left to the full parser', async (t) => {
     '<a/><b/>',
     '<a></b>',
     '<a></aa>',
+    '<a></a/>',
     '</a>',
     '<1/>',
     '<a b/>',
