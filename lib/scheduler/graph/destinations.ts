@@ -75,7 +75,7 @@ class Course {
   private readonly tasks = new Map<Resource, Set<string>>();
   private readonly waiting = new Set<Resource>();
   private readonly fences: boolean;
-  private readonly until: number;
+  private readonly lifetimeSeconds: number;
 
   constructor(
     private readonly cluster: Cluster,
@@ -92,7 +92,11 @@ class Course {
       if (waiting?.has(action)) this.waiting.add(resource);
     }
     this.fences = actions.some(isFencing);
-    this.until = epoch(cluster) + Math.ceil(timeouts / 1000) + GRACE_SECONDS;
+    this.lifetimeSeconds = Math.ceil(timeouts / 1000) + GRACE_SECONDS;
+  }
+
+  private get until(): number {
+    return epoch(this.cluster) + this.lifetimeSeconds;
   }
 
   private has(resource: Resource, task: string): boolean {

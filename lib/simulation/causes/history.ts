@@ -2,7 +2,7 @@
 
 import { intervalOf, isFailureEntry } from '../../../cib/cluster/history/operation.js';
 import { readEntry } from '../../../cib/cluster/history/record.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { type Element, equal } from '../../../cib/xml/element.js';
 import type { Difference, DifferenceOf, RecordedOperation } from './difference.js';
 import { attributesOf, historiesOf, restoreAttribute, restoreEntries } from './node-state.js';
 
@@ -41,10 +41,14 @@ function changedCounts(before: Element, after: Element): Map<string, { names: st
   return counts;
 }
 
+const isUnchanged = (before: Element | undefined, after: Element | undefined): boolean =>
+  before !== undefined && after !== undefined && equal(before, after, true);
+
 /** The resources that have a new start in the later history. */
 export function startedResources(before: Element | undefined, after: Element): string[] {
   const earlier = historiesOf(before);
   return [...historiesOf(after)].flatMap(([resource, history]) => {
+    if (isUnchanged(earlier.get(resource), history)) return [];
     const known = earlier.get(resource)?.elements('lrm_rsc_op').map(resultOf);
     const starts = history.elements('lrm_rsc_op').filter((entry) => entry.get('operation') === 'start');
     return starts.some((entry) => !known?.includes(resultOf(entry))) ? resource : [];
@@ -59,6 +63,7 @@ export function historyDifferences(node: string, before: Element, after: Element
   const differences: Difference[] = [];
   const progress: Progress[] = [];
   for (const resource of new Set([...earlier.keys(), ...later.keys(), ...counts.keys()])) {
+    if (!counts.has(resource) && isUnchanged(earlier.get(resource), later.get(resource))) continue;
     const [previous = [], current = []] = [earlier, later].map((histories) =>
       histories.get(resource)?.elements('lrm_rsc_op'),
     );

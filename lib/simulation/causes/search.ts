@@ -3,10 +3,10 @@
  * the later input's decisions by running the scheduler without some of the differences.
  */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { schedule } from '../../scheduler/schedule.js';
 import { configurationDifferences } from './configuration.js';
 import { type Difference, type Input, without } from './difference.js';
 import { statusDifferences } from './status.js';
+import { scheduleObservingTime } from './timed-run.js';
 
 /**
  * An AND of ORs: every inner list is necessary for the decision. Any one difference in an inner list is sufficient, so
@@ -35,6 +35,8 @@ export function differencesBetween(before: Input, after: Input): Difference[] {
 export class CauseSearch {
   private readonly indexes: ReadonlyMap<Difference, number>;
   private readonly replays = new Map<string, ReadonlySet<string>>();
+  /** The replays that did not read the time, by the other differences that they undid. */
+  private readonly timeless = new Map<string, ReadonlySet<string>>();
 
   /**
    * @param decisionsOf names the decisions of a scheduler run
@@ -95,10 +97,19 @@ export class CauseSearch {
     let decisions = this.replays.get(key);
     if (!decisions) {
       if (this.replays.size >= this.maxReplays) throw new ReplayLimitError();
-      const { cib, ...run } = without(this.input, undone);
-      decisions = this.decisionsOf(schedule(cib, { ...run, noCounts: true }));
+      decisions = this.decide(undone);
       this.replays.set(key, decisions);
     }
+    return decisions;
+  }
+
+  private decide(undone: readonly Difference[]): ReadonlySet<string> {
+    const key = this.keyOf(undone.filter(({ kind }) => kind !== 'time'));
+    const known = this.timeless.get(key);
+    if (known) return known;
+    const { cluster, hasReadTime } = scheduleObservingTime(without(this.input, undone));
+    const decisions = this.decisionsOf(cluster);
+    if (!hasReadTime) this.timeless.set(key, decisions);
     return decisions;
   }
 }

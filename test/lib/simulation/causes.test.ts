@@ -3,7 +3,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { CauseSearch, differencesBetween } from '../../../lib/simulation/causes/search.js';
 
-const ONLINE = 'in_ccm="true" crmd="online" join="member" expected="member"';
+const ONLINE = 'in_ccm="1700000000" crmd="1700000000" join="member" expected="member"';
 const LOST = 'in_ccm="false" crmd="offline" join="down" expected="member"';
 
 const STARTED = `<lrm><lrm_resources><lrm_resource id="web" class="ocf" provider="test" type="Web">
@@ -68,3 +68,60 @@ t.test('a cleanup causes a failback, also if no input shows the stop after the f
   const search = new CauseSearch(after, differencesBetween(before, after), actionsOf, 20);
   t.match(search.causesOf('stop web b'), [[{ kind: 'cleanup', node: 'a', hadFailed: true }]]);
 });
+
+const HOUR_MS = 3_600_000;
+
+/** The later input is an hour newer, and moves `web` with a constraint that has these rules, or none. */
+function moved(rules: string) {
+  const before = input(ONLINE, 'a');
+  const after = { ...input(ONLINE, 'a'), now: before.now + HOUR_MS };
+  const location = `<rsc_location id="move" rsc="web" ${rules ? `>${rules}</rsc_location>` : 'node="a" score="-INFINITY"/>'}`;
+  after.cib.child('configuration')?.child('constraints')?.append(parseXml(location));
+  return { before, after };
+}
+
+t.test('a replay that does not read the time is not repeated for the other time', async (t) => {
+  const { before, after } = moved('');
+  let runs = 0;
+  const counted = (cluster: Cluster): Set<string> => {
+    runs++;
+    return actionsOf(cluster);
+  };
+  const search = new CauseSearch(after, differencesBetween(before, after), counted, 20);
+  t.match(search.causesOf('stop web a'), [[{ kind: 'configuration' }]]);
+  t.equal(runs, 2, 'once without the constraint, and once with it');
+});
+
+const AFTER_HALF_PAST = `<rule id="late" score="-INFINITY"><expression id="on" attribute="#uname" operation="eq" value="a"/>
+  <date_expression id="date" operation="gt" start="2026-01-01 00:30:00Z"/></rule>`;
+const FAIL_COUNT = `<transient_attributes id="a"><instance_attributes id="status-a">
+  <nvpair id="f" name="fail-count-web#start_0" value="INFINITY"/>
+  <nvpair id="l" name="last-failure-web#start_0" value="${Date.UTC(2026, 0) / 1000}"/>
+  </instance_attributes></transient_attributes>`;
+
+/** Each makes `web` move half an hour after the first input: by the date of a rule, or by the seconds of a timer. */
+const TIMERS = {
+  'a date rule': () => ({ ...moved(AFTER_HALF_PAST).after, decision: 'stop web a' }),
+  'a failure timeout': () => {
+    const { cib } = input(ONLINE, 'b');
+    const timeout = '<meta_attributes id="m"><nvpair id="t" name="failure-timeout" value="30min"/></meta_attributes>';
+    cib.child('configuration')?.child('resources')?.child('primitive', 'web')?.append(parseXml(timeout));
+    cib.child('status')?.child('node_state', 'a')?.append(parseXml(FAIL_COUNT));
+    return { cib, decision: 'stop web b' };
+  },
+};
+
+for (const [name, make] of Object.entries(TIMERS)) {
+  t.test(`the time is a cause through ${name}, and an unrelated change is not`, async (t) => {
+    const { cib, decision } = make();
+    const before = { cib: cib.clone(), now: Date.UTC(2026, 0) };
+    const after = { cib, now: before.now + HOUR_MS };
+    const unrelated = '<rsc_location id="other" rsc="power" node="b" score="1"/>';
+    cib.child('configuration')?.child('constraints')?.append(parseXml(unrelated));
+    const causes = new CauseSearch(after, differencesBetween(before, after), actionsOf, 20).causesOf(decision);
+    t.same(
+      causes.map((each) => each.map(({ kind }) => kind)),
+      [['time']],
+    );
+  });
+}
