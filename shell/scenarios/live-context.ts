@@ -48,11 +48,10 @@ async function readLogs(session: Session, nodes: readonly string[], from: number
     const defaults = async () => ({
       ...(await defaultReportOptions(session)),
       to,
-      only: 'logs' as const,
       single: false,
       without: [],
     });
-    const { report } = await openLive(context, directory, { nodes, from, defaults });
+    const { report } = await openLive(context, directory, { nodes, from, defaults, only: 'logs' });
     const { evidence, clocks } = await readEvidence(report);
     const powerOffs = powerOffsIn(report.logs, clocks, report.collected);
     // A quiet node has logged nothing in so short a time.

@@ -197,7 +197,7 @@ Detailed description:
 
 `;
   files.set('description.txt', Buffer.from(description));
-  if (only === 'evidence') return;
+  if (only) return;
   files.set('analysis.txt', Buffer.from(analyse(files, nodes, patterns)));
   const resources = resourcesIn(files, nodes);
   files.set('events.txt', Buffer.from(eventsIn(files, nodes, resources, context.now())));

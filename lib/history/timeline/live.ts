@@ -4,7 +4,7 @@ import { CibError, fromSystemError, ignoreCibError } from '../../../cib/result/e
 import { clusterNodes } from '../../hosts/members.js';
 import type { ReportContext } from '../context.js';
 import { collectInputs, collectReport } from '../report/report.js';
-import type { ReportOptions } from '../report/request.js';
+import type { FetchInputs, ReportOptions } from '../report/request.js';
 import { Explorer } from './explorer.js';
 import { LIVE } from './report.js';
 
@@ -15,8 +15,11 @@ export interface LiveReportOptions {
   readonly from?: number | undefined;
   /** Defaults to all nodes. */
   readonly nodes?: readonly string[] | undefined;
-  /** Collect only what the analysis of incidents needs. It fetches each scheduler input when it reads it. */
-  readonly isEvidence?: boolean;
+  /**
+   * Collect only the CIB and the logs, or only the part of them that the analysis of incidents needs. A scheduler input
+   * is then fetched when it is read. By default, the report has the CIB, the logs and all inputs.
+   */
+  readonly only?: 'logs' | 'evidence';
   /** The default report options. */
   defaults(): Promise<ReportOptions>;
 }
@@ -31,12 +34,13 @@ export async function openLive(context: ReportContext, cache: string, request: L
   const { collected, ...live } = await collect(context, directory, request);
   const explorer = Explorer.open(directory, LIVE);
   explorer.live = live;
-  if (request.isEvidence)
-    explorer.fetchInputs = (node, span) =>
-      collectInputs(context, { ...collected, ...span }, node).catch((error: unknown) => {
-        if (!(error instanceof CibError)) throw error;
-        context.say('warning', `cannot read the scheduler inputs of ${node}: ${error.message}`);
-      });
+  const fetchInputs: FetchInputs = (node, span) =>
+    collectInputs(context, { ...collected, ...span }, node).catch((error: unknown) => {
+      if (!(error instanceof CibError)) throw error;
+      context.say('warning', `cannot read the scheduler inputs of ${node}: ${error.message}`);
+    });
+  if (request.only) explorer.fetchInputs = fetchInputs;
+  else await Promise.all(explorer.report.nodes.map((node) => fetchInputs(node, collected)));
   return explorer;
 }
 
@@ -70,7 +74,7 @@ async function cacheKeyOf(context: ReportContext): Promise<string> {
 async function collect(
   context: ReportContext,
   directory: string,
-  { from, nodes, defaults, isEvidence }: LiveReportOptions,
+  { from, nodes, defaults, only = 'logs' }: LiveReportOptions,
 ): Promise<NonNullable<Explorer['live']> & { readonly collected: ReportOptions }> {
   const of = await cacheKeyOf(context);
   context.say('info', 'Retrieving information from cluster nodes, please wait...');
@@ -84,7 +88,7 @@ async function collect(
   const known = nodes ?? (options.nodes.length > 0 ? options.nodes : await clusterNodes(context).catch(ignoreCibError));
   const request: ReportOptions = {
     ...options,
-    ...(isEvidence && { only: 'evidence' }),
+    only,
     ...(from === undefined ? {} : { from }),
     // The local logs are useful even if the cluster's nodes are unknown.
     nodes: known ?? [context.host],

@@ -147,7 +147,7 @@ export async function evidenceIn(
   if (selected && !selected.live) return isBounded(range) ? selected.within(range) : selected;
   // What happened before the range can explain what happened in it.
   const from = Math.min(earliest, await startOf(session, range), selected?.live?.from ?? (await startOf(session, {})));
-  const explorer = await openLive(session, { from, isEvidence: true }, EVIDENCE_REPORT);
+  const explorer = await openLive(session, { from, only: 'evidence' }, EVIDENCE_REPORT);
   session.mask.addConfiguration('history', () => explorer.report.configuration);
   if (isBounded(range)) return explorer.within(range);
   explorer.from = selected?.from;
