@@ -257,10 +257,10 @@ function displayText(
   }
 }
 
-/** Appends an action, merging it into the previous one if the kind and nodes match, and it would not lose its `force`. */
+/** Appends an action, merging it into the previous one if the kind, the nodes and `force` match. */
 function add(actions: Action[], action: Action): void {
   const last = actions.at(-1);
-  const isAlike = last?.kind === action.kind && last.nodes === action.nodes && (last.force || !action.force);
+  const isAlike = last?.kind === action.kind && last.nodes === action.nodes && last.force === action.force;
   if (!isAlike || !MERGEABLE_KINDS.includes(action.kind)) {
     actions.push(action);
     return;

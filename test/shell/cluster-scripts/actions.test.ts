@@ -103,13 +103,14 @@ t.test('an optional agent can be left out', async (t) => {
   }
 });
 
-t.test('an action keeps its force, and does not force the one before it', async (t) => {
-  const { actions } = await expand({ actions: [{ cib: 'a' }, { cib: 'b', force: true }] });
+t.test('an action keeps its force, and does not force its neighbours', async (t) => {
+  const { actions } = await expand({ actions: [{ cib: 'a' }, { cib: 'b', force: true }, { cib: 'c' }] });
   t.strictSame(
     actions.map(({ value, force }) => [value, force]),
     [
       ['a', false],
       ['b', true],
+      ['c', false],
     ],
   );
 });
