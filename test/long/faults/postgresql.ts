@@ -13,9 +13,6 @@ import { moveToDisk, ROW_BYTES, shrinkDisk } from './disks.js';
 import type { BulkLoad } from './load.js';
 import { FAULTS, type Fault, type Site } from './table.js';
 
-/** Longer than the timeout of a promotion. */
-const REPLAY_PAUSE_MS = 70_000;
-
 const standbysOf = ({ hosts, victim }: Site): string[] => hosts.names.filter((host) => host !== victim);
 const signalChild = (name: string, child: string): string =>
   `pkill -${name} -P $(${POSTMASTER}) -f '^postgres:.* ${child}'`;
@@ -42,18 +39,13 @@ const WITHOUT_STANDBYS: Fault = {
   },
 };
 
-/** The standbys store the WAL but replay none, until long after the primary has died. */
+/** The standbys store the WAL but replay none, until their keepers restart them. */
 const LAGGING_REPLAY: Fault = {
   async inject(site) {
-    const { hosts, survivor, client } = site;
-    const onStandbys = (script: string) => Promise.all(standbysOf(site).map((host) => hosts.run(host, script)));
-    const before = await onStandbys(`${signalChild('STOP', 'startup')}; ${POSTMASTER}`);
+    const { hosts, survivor } = site;
+    await Promise.all(standbysOf(site).map((host) => hosts.run(host, signalChild('STOP', 'startup'))));
     await hosts.until(survivor, 'crm_mon -1A', /(?:pgsqld-state\s+: catching-up.*){2}/s);
     await FAULTS['power-cut'].inject(site);
-    for (const end = performance.now() + REPLAY_PAUSE_MS; performance.now() < end; ) await client.refused();
-    await hosts.until(survivor, 'crm describe pgsql', /its replay has not ended/);
-    const after = await onStandbys(`${POSTMASTER}; ${signalChild('CONT', 'startup')}`);
-    if (String(after) !== String(before)) throw new Error('a standby was restarted for being slow');
   },
 };
 
