@@ -123,15 +123,20 @@ const STAGES: Record<string, Stage> = {
     await assertNoLostRows(t, writer);
   },
 
-  async 'a restore brings a dropped table back, across that switchover'(t, hosts) {
+  async 'the second attempt at a restore brings a dropped table back, across that switchover'(t, hosts) {
+    const tooEarly = (await hosts.run('node2', psql('SELECT now()'))).trim();
     await query(DATABASE_ADDRESS, "CREATE TABLE orders AS SELECT 'kept'");
     const expected = [...writer.acknowledged];
     const target = (await hosts.run('node2', psql('SELECT now()'))).trim();
     writer.stop();
     await query(DATABASE_ADDRESS, 'DROP TABLE orders');
     await awaitArchive(hosts, 'node2', 15);
-    for (const block of blocksOf(PAGE, 'Restore to a point in time'))
-      await runBlock(hosts, { ...block, script: block.script.replace(/^TARGET=.*/, `TARGET='${target}'`) });
+    const [attempt, ...rest] = blocksOf(PAGE, 'Restore to a point in time');
+    await runBlock(hosts, { ...attempt, script: attempt.script.replace(/^TARGET=.*/, `TARGET='${tooEarly}'`) });
+    t.match(await hosts.run('node1', psql("SELECT to_regclass('orders') IS NULL")), /^t$/m);
+    const discard = `pg_ctlcluster 15 main stop; cd /var/lib/postgresql/15; rm -r main; TARGET='${target}'\n`;
+    await runBlock(hosts, { ...attempt, script: attempt.script.replace(/^.*?^(?=cp )/ms, discard) });
+    for (const block of rest) await runBlock(hosts, block);
     await nameTrueData(hosts);
     for (const address of [DATABASE_ADDRESS, READ_ADDRESS]) {
       t.equal(await query(address, 'TABLE orders'), 'kept');
