@@ -21,7 +21,7 @@ const withThisAgent = (resources: readonly Resource[]): Primitive[] =>
   primitivesIn(resources).filter(({ agent }) => agent.provider === 'metronome' && agent.type === 'PostgreSQL');
 
 /** The instances of each primitive that has this agent, by its id. */
-const databasesIn = (resources: readonly Resource[]): Map<string, Instance[]> =>
+export const databasesIn = (resources: readonly Resource[]): Map<string, Instance[]> =>
   groupBy(withThisAgent(resources).flatMap(instancesWithin), ({ primitive }) => recordedId(primitive));
 
 /** Also those of the nodes on which the service is stopped, such as a former primary that owes the archive WAL. */

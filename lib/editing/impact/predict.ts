@@ -27,6 +27,7 @@ import { DOUBTS, type Doubt, VALID_UNTIL } from './impact.js';
 import { maintenanceNotices } from './maintenance.js';
 import { interruptionsUntilProbed } from './probes.js';
 import { replicationNotices } from './replicas.js';
+import { requestedRestarts, requestNotice, requestsIn, withScores } from './requests.js';
 import { byService, lastingOutages } from './services.js';
 import { decisionOf, effectOf, effectsOf, isInterruption, keyOf, withCause, without } from './summary.js';
 import { type Outlook, outlookOf } from './timers.js';
@@ -87,22 +88,32 @@ async function predictActions(
   stop: OrderedStop | undefined,
   { renames, erased = [] }: Pick<Edits, 'renames' | 'erased'>,
 ): Promise<{ impact: Impact; change: ScheduledChange }> {
-  const runs = await scheduleBoth(given, changed, now, renames);
-  const { base, after } = runs;
+  let runs = await scheduleBoth(given, changed, now, renames);
+  const { base } = runs;
   let scheduled = runs.before;
   const before = (): Cluster => (scheduled ??= schedule(base, { now }));
+  const requests = requestsIn(runs.after, before);
+  const scored = withScores(changed, requests);
+  if (scored !== changed) runs = await scheduleBoth(given, scored, now, renames);
+  const { after } = runs;
   const hold = stop && { ...stop, cluster: await scheduleConfigured(stop.cib, now) };
   let { timed, settled, ...impact } = impactUntilIdle(runs, hold, before);
   if (installed) impact = await reconcileWithInstalled(impact, runs, installed);
   if (installed && stop)
     impact = withInstalledStops(impact, stop, await predictTransition(given, stop.cib, now, installed));
   if (erased.length > 0) impact = withInterruptions(impact, interruptionsUntilProbed(after, erased));
+  const restarts = requests.flatMap(requestedRestarts);
+  if (restarts.length > 0) impact = { ...impact, effects: [...impact.effects, ...restarts], interrupts: true };
   const deferred = await deferredEffects(base, after, runs.summary);
   const renamed = await runs.causes.renamed();
   const awaited = awaitedBy(impact.effects, { before, hold: hold?.cluster, after }, installed !== undefined);
   const effects = byService(impact.effects, after, scheduled, renamed);
   const outages = lastingOutages(effects, after);
-  const notices = [...maintenanceNotices(base, after, before), ...replicationNotices(effects, scheduled ?? after)];
+  const notices = [
+    ...maintenanceNotices(base, after, before),
+    ...requests.map(requestNotice),
+    ...replicationNotices(effects, scheduled ?? after),
+  ];
   const timers = [after, scheduled].flatMap((cluster) => (cluster && nextTimer(cluster)) || []);
   const whole: Impact = {
     ...impact,
