@@ -29,6 +29,8 @@ const ELECTION_TIMEOUT_MS = 10_000;
 /** A keeper that has not finished a turn for this long is replaced. */
 const HUNG_AFTER_MS = 45_000;
 const UNWATCHED_LIMIT_MS = 120_000;
+/** For this long, a recurring monitor does not count a failure that the controller has already recorded. */
+const RECOVERY_DUE_MS = 10_000;
 const ANNOUNCE_TIMEOUT_MS = 3000;
 /** Shares of the action's timeout. */
 const SHARE = { fastShutdown: 0.45, waiting: 0.8 };
@@ -196,14 +198,16 @@ export class Actions {
       return { exit: OCF.notRunning };
     }
     this.order(orders);
-    const { failure, promoted } = await this.status(orders).catch((error: Error) => {
+    const { failure, promoted, recordedAt } = await this.status(orders).catch((error: Error) => {
       // A keeper cannot start while a daemon of the cluster respawns, which is no fault of the server.
       const last = this.files.status(orders.run);
       if (last && isAlive(last.server) && sinceBoot() < last.at + UNWATCHED_LIMIT_MS) return last;
       throw error;
     });
     const isPromoted = promoted !== undefined && promoted === orders.attempt?.id;
-    if (failure !== undefined) return failed(failure, isPromoted ? OCF.failedPromoted : OCF.error);
+    const isProbe = Number(parameter(this.env, 'CRM_meta_interval') ?? 0) === 0;
+    const isCounted = !isProbe && recordedAt !== undefined && sinceBoot() < recordedAt + RECOVERY_DUE_MS;
+    if (failure !== undefined && !isCounted) return failed(failure, isPromoted ? OCF.failedPromoted : OCF.error);
     return { exit: isPromoted ? OCF.promoted : OCF.success };
   }
 
@@ -233,8 +237,11 @@ export class Actions {
     if (!orders?.attempt) return orders ? SUCCESS : { exit: OCF.notRunning };
     const problem = await this.halt(orders.settings);
     if (problem) return failed(problem);
+    // A stop usually follows a failure, so a launch would only delay the failover. Otherwise, the next monitor launches.
+    if (this.files.status(orders.run)?.failure !== undefined)
+      this.order({ run: randomUUID(), settings: orders.settings });
     // A server that does not start again is demoted too. The next monitor reports it.
-    await this.begin(orders.settings);
+    else await this.begin(orders.settings);
     return SUCCESS;
   }
 }

@@ -46,6 +46,8 @@ export interface Status {
   readonly isFrozen?: boolean | undefined;
   /** It stays until the next run. */
   readonly failure?: string | undefined;
+  /** When the keeper gave that failure to the controller, by `sinceBoot`. */
+  readonly recordedAt?: number | undefined;
   /** The id of the last attempt that has made the server a primary, and of the last that was refused. */
   readonly promoted?: string | undefined;
   readonly refused?: string | undefined;

@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { connectAttributes } from '../../lib/clients/attributes/live.js';
+import { connectDaemon } from '../../lib/clients/connection.js';
 import { type Account, systemAccounts } from '../../lib/os/accounts.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { dropPrivileges } from '../../lib/os/processes/privileges.js';
@@ -11,6 +12,7 @@ import type { RunFiles } from './run-files.js';
 import { identify, isAlive, signal, waitUntil } from './server/processes.js';
 
 export const PROGRAM = 'metronome-postgresql';
+const AGENT = { standard: 'ocf', provider: 'metronome', type: 'PostgreSQL' };
 const EXIT_TIMEOUT_MS = 5000;
 
 /** @returns whether it has ended, with the programs of its repair */
@@ -56,13 +58,17 @@ export async function runKeeper(files: RunFiles, env: Environment): Promise<void
   const { Keeper } = await import('./keeper/keeper.js');
   const { Bulletin } = await import('./keeper/cluster.js');
   const { openLive } = await import('../../lib/clients/cib/live.js');
+  const { controllerOver } = await import('../../lib/clients/controller/controller.js');
   const attributes = await connectAttributes(env, PROGRAM);
   const cib = await openLive(env, PROGRAM);
+  const controller = await connectDaemon('controller', env, PROGRAM);
   let isLinked = true;
+  controller.onClosed(() => (isLinked = false));
   attributes.onClosed(() => (isLinked = false));
   cib.onClosed(() => (isLinked = false));
   becomeUser(account);
   process.umask(0o077);
   const bulletin = new Bulletin(attributes, orders.settings.resource, orders.settings.node);
-  await new Keeper(files, orders, bulletin, cib).run(() => isLinked);
+  const fail = (reason: string) => controllerOver(controller).fail(orders.settings.resource, AGENT, {}, reason);
+  await new Keeper(files, orders, bulletin, cib, fail).run(() => isLinked);
 }

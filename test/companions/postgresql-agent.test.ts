@@ -234,6 +234,7 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     await until(primary, attribute('warning'), /pg_hba.conf does not load/);
     await assertAllRows(t, await failOver(primary));
     t.match(await run(primary, attribute('warning')), /rejected.auto.conf.*did not start with its configuration/);
+    t.match(await run(primary, attribute('warning')), /"hots" in line \d+ of configuration file \S+pg_hba.conf/);
     await everywhere(
       `sed -i '/shared_bufers\\|^hots/d' /etc/postgresql/*/main/*.conf; rm -f ${DATA}.metronome/rejected*`,
     );
@@ -244,7 +245,16 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     await run(primary, psql("ALTER SYSTEM SET shared_preload_libraries = 'missing'"));
     await assertAllRows(t, await failOver(primary));
     t.match(await run(primary, attribute('warning')), /did not start with its configuration.*"missing"/);
-    await run(primary, psql('ALTER SYSTEM RESET shared_preload_libraries'));
+    await run(
+      primary,
+      `${psql('ALTER SYSTEM RESET shared_preload_libraries')}; ${psql('SELECT pg_wal_replay_pause()')}`,
+    );
+    // The same inspection has compared the settings.
+    t.notMatch(
+      await until(primary, attribute('warning'), /its replay is paused/),
+      /wal_buffers|unix_socket_permissions/,
+    );
+    await run(primary, psql('SELECT pg_wal_replay_resume()'));
   },
 
   async 'queries that block both replays do not block a failover'(t) {
@@ -265,10 +275,17 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     const primary = await complete();
     void crm('lab', 'sh', primary, 'sh', '-c', psql('SELECT pg_sleep(600)'));
     await until(primary, psql('SELECT wait_event FROM pg_stat_activity'), /PgSleep/);
-    const server = (await run(primary, POSTMASTER)).trim();
-    await run(primary, `kill -TERM ${server}`);
-    // Its score can get it demoted before a monitor has failed.
-    await until(primary, `test -e /proc/${server} || ${LOG}`, /metronome: failed: the server is shutting down/);
+    await run(primary, `kill -TERM $(${POSTMASTER})`);
+    await until(primary, 'crm_mon -1', /the server is shutting down/);
+    await run(primary, 'crm_resource --wait; crm resource cleanup pgsql');
+    await assertAllRows(t, await complete());
+  },
+
+  async 'the crash of a primary is recorded with its cause'(t) {
+    const primary = await complete();
+    await run(primary, `kill -KILL $(${POSTMASTER})`);
+    await until(primary, 'crm_mon -1', new RegExp(`vip.*Started (?!${primary})`));
+    t.match(await run(primary, 'crm_mon -1f'), /fail-count=1 .*its postmaster has crashed, or was killed/s);
     await run(primary, 'crm_resource --wait; crm resource cleanup pgsql');
     await assertAllRows(t, await complete());
   },
@@ -285,6 +302,12 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     t.equal(await complete(), primary);
     t.equal(await run(primary, psql("SELECT *, current_setting('max_connections') FROM cache")), '7|50\n');
     await assertAllRows(t, primary);
+    for (const node of others(primary)) {
+      const warning = await until(node, attribute('warning'), /limits stay higher.*: max_connections/);
+      await run(node, /To restart it: (crm .* online \w+)/.exec(warning)?.[1] ?? 'false');
+      await complete();
+      t.equal(await run(node, psql('SHOW max_connections')), '50\n');
+    }
   },
 
   async 'a switchover ends a hung archiver, skips an archived timeline, and leaves no gap'(t) {

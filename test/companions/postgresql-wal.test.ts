@@ -44,6 +44,19 @@ t.test('the end of the WAL', { skip }, async (t) => {
   const isolation = await session.query(findPostmaster(layout.datadir) as Postmaster, 0, 'SHOW transaction_isolation');
   session.close();
   t.same(isolation, [{ transaction_isolation: 'read committed' }], "a standby admits the keeper's statements");
+  const access = join(layout.datadir, 'pg_hba.conf');
+  const rules = readFileSync(access, 'utf8');
+  for (const method of ['scram-sha-256', 'password', 'reject', 'peer map=none']) {
+    writeFileSync(access, `local all postgres ${method}\n`);
+    control('restart');
+    await t.rejects(
+      session.query(findPostmaster(layout.datadir) as Postmaster, 0, 'SELECT'),
+      /^pg_hba.conf .*"local postgres postgres peer"/,
+      `the keeper names its rule in place of ${method}`,
+    );
+  }
+  writeFileSync(access, rules);
+  control('restart');
   sql('CREATE TABLE t (i int)');
   const COMMIT = 'INSERT INTO t VALUES (1)';
 

@@ -91,10 +91,12 @@ export class ClientRequests {
           request.remote,
         );
         return;
-      case 'fail':
-        host.operate({ kind: 'fail', resource: request.resource, agent: request.agent }, request.remote);
+      case 'fail': {
+        const { resource, agent, reason } = request;
+        host.operate({ kind: 'fail', resource, agent, ...(reason && { reason }) }, request.remote);
         reply(null);
         return;
+      }
       case 'purge':
         host.nodes.purge(request.removed);
         reply(null);

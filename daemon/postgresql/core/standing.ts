@@ -86,7 +86,9 @@ function regardlessOfSpace(view: View, circumstances: Circumstances): Standing {
       : asCandidate(view, circumstances);
   if (isDisputed(view, primary.office)) {
     const copy = request(view, replicaAttributes(circumstances.resource).copyAgain, '1');
-    return askOperator(view, circumstances, `its data was replaced. To copy that of ${primary.node}: ${copy}`);
+    const why = `its data was replaced. To copy that of ${primary.node}: ${copy}`;
+    // A base backup beside a working primary is meant to be its standby.
+    return view.data?.isUnfinished ? out('waiting', why) : askOperator(view, circumstances, why);
   }
   return server.kind === 'standby' ? underPrimary(view, server, primary.office, circumstances) : out('waiting');
 }

@@ -1,7 +1,7 @@
 /** What health and plans show about a server that works: its warnings, and what a change would cost. */
 import { firstOf } from '../../../cib/order/lists.js';
 import { replicationOf } from '../core/decide.js';
-import { primaryOf, type View } from '../core/view.js';
+import { primaryOf, replayOf, type View } from '../core/view.js';
 import { type Settings, sinceBoot } from '../run-files.js';
 import { type Inspection, inspect } from '../server/inspect.js';
 import { findPostmaster } from '../server/processes.js';
@@ -20,15 +20,27 @@ const differing = (own: Digests, other: Digests): string[] =>
     .sort();
 
 /** @param ofPrimary the primary's settings, if they are known */
-function warningsOf(found: Inspection, isPrimary: boolean, ofPrimary: Digests | undefined): string[] {
-  const { settings, pendingRestart, logicalSlots, unarchived } = found;
+function warningsOf(view: View, found: Inspection, isPrimary: boolean, ofPrimary: Digests | undefined): string[] {
+  const { settings, pendingRestart, raisedLimits, logicalSlots, unarchived } = found;
   const naming = (text: string, names: readonly string[]): string[] =>
     names.length > 0 ? [`${text}: ${firstOf(names, MAX_NAMES)}`] : [];
   const isLate = unarchived && (unarchived.hasFailed || unarchived.seconds > MAX_ARCHIVE_DELAY_SECONDS);
+  const different = differing(settings, ofPrimary ?? settings);
+  const raised = different.filter((name) => raisedLimits.includes(name));
+  const restart = `To restart it: crm -w node standby ${view.node}; crm -w node online ${view.node}`;
+  // PostgreSQL also pauses for a primary's higher limit, and would then shut down instead of resuming.
+  const isPaused = found.isPaused && !replayOf(view)?.needsRestart;
   return [
+    ...(isPaused ? ['its replay is paused: run SELECT pg_wal_replay_resume()'] : []),
     ...(isLate ? [`archiving ${unarchived.hasFailed ? 'fails' : 'is over 5 minutes late'} at ${unarchived.file}`] : []),
     ...naming('settings await a restart', pendingRestart),
-    ...naming("settings differ from the primary's", differing(settings, ofPrimary ?? settings)),
+    ...naming(
+      "settings differ from the primary's",
+      different.filter((name) => !raised.includes(name)),
+    ),
+    ...naming("limits stay higher than the primary's until this standby is restarted", raised).map(
+      (text) => `${text}. ${restart}`,
+    ),
     ...naming('unused logical slots retain WAL', isPrimary ? [] : logicalSlots),
   ];
 }
@@ -52,7 +64,8 @@ export class Advisor {
     const isPrimary = role === 'primary';
     const required = view.policy.waitsForStandby ? replicationOf(view).commits.count : 0;
     this.bulletin.advice = {
-      warning: [...warnings, ...(found ? warningsOf(found, isPrimary, this.ofPrimary) : [])].join('; ') || undefined,
+      warning:
+        [...warnings, ...(found ? warningsOf(view, found, isPrimary, this.ofPrimary) : [])].join('; ') || undefined,
       requiredStandbys: isPrimary ? String(required) : undefined,
       logicalSlots: (isPrimary && found && firstOf(found.logicalSlots, MAX_NAMES)) || undefined,
       settings: isPrimary ? JSON.stringify(found?.settings) : undefined,

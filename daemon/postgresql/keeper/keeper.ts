@@ -1,6 +1,7 @@
 /** The background process of a started resource: it observes, publishes, and takes the core's next step. */
 import { realSleep } from '../../../lib/clients/cib/changes.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { withTimeout } from '../../../lib/os/time/timeout.js';
 import { decide, failureOf, isOpen, reportOf } from '../core/decide.js';
 import { isRefused, isResting } from '../core/election.js';
 import { SCORES, type Standing, standingOf } from '../core/standing.js';
@@ -24,6 +25,7 @@ const BUSY_FOR_MS = 10_000;
 const CHORES_INTERVAL_MS = 5000;
 const STAMP_INTERVAL_MS = 60_000;
 const REFUSAL_SHOWN_MS = 600_000;
+const CONTROLLER_TIMEOUT_MS = 1000;
 const STALLED_AFTER_MS = 900;
 /** A standby keeps its score for this long after the primary has gone, so that a switchover goes as planned. */
 const SCORE_GRACE_MS = 5000;
@@ -53,11 +55,13 @@ export class Keeper {
   private readonly times = { chores: 0, stamp: sinceBoot(), change: 0, received: 0, decided: 0, unmanaged: 0 };
   private summary = '';
 
+  /** @param recordFailure has the controller record the resource as failed */
   constructor(
     private readonly files: RunFiles,
     private orders: Orders,
     private readonly bulletin: Bulletin,
     private readonly cib: CibClient,
+    private readonly recordFailure: (reason: string) => Promise<void>,
   ) {
     const { layout } = orders.settings;
     this.status = files.status(orders.run) ?? { run: orders.run, at: 0 };
@@ -100,6 +104,19 @@ export class Keeper {
     if (running) this.note({ server: identify(running.pid) });
   }
 
+  /** A failed primary's score gets it demoted before the next monitor, so the controller must have the failure first. */
+  private async noteFailure(failure: string | undefined): Promise<void> {
+    if (failure === undefined || this.status.failure !== undefined) return;
+    const { promoted } = this.status;
+    const isPromoted = promoted !== undefined && promoted === this.orders.attempt?.id;
+    this.note({ failure, isFrozen: this.server.kind === 'frozen', recordedAt: isPromoted ? sinceBoot() : undefined });
+    if (!isPromoted) return;
+    await withTimeout(CONTROLLER_TIMEOUT_MS, this.recordFailure(failure)).catch(({ message }: Error) => {
+      this.note({ recordedAt: undefined });
+      this.log.write(`cannot report the failure to the controller: ${message}`);
+    });
+  }
+
   /** A turn that has thrown has not observed the server, which a failed disk must not turn into a success. */
   private failureAfter({ message, code, syscall }: NodeJS.ErrnoException, isLinked: boolean): string | undefined {
     const { server, isStarted } = this.status;
@@ -111,7 +128,8 @@ export class Keeper {
     const { message } = error;
     if (message !== this.status.reason) this.log.write(message);
     const failure = this.status.failure ?? this.failureAfter(error, isLinked);
-    this.note({ at: sinceBoot(), reason: message, failure });
+    await this.noteFailure(failure);
+    this.note({ at: sinceBoot(), reason: message });
     if (!isLinked) return;
     // No standby is promoted while a report names a primary.
     if (failure !== undefined) return this.bulletin.publish(undefined, failedStanding(failure)).catch(() => {});
@@ -133,6 +151,8 @@ export class Keeper {
     const failure = this.status.failure ?? this.failureIn(view, isBusy);
     const { attempt } = view;
     if (attempt && !hasWon(view) && (failure !== undefined || isRefused(view))) this.note({ refused: attempt.id });
+    // A primary that still answers only makes way for a later term, as after an accepted loss.
+    if (view.server.kind !== 'primary') await this.noteFailure(failure);
     const current = { ...view, attempt: this.attempt() };
     const step = isBusy || failure !== undefined ? undefined : await this.nextStep(current);
     const standing = await this.publish(current, failure);
@@ -236,7 +256,7 @@ export class Keeper {
     if (isBusy) return undefined;
     if (view.server.kind === 'frozen') return 'the server is frozen';
     if (!this.status.server || view.server.kind !== 'stopped') return failureOf(view);
-    return ['the server has exited', this.log.lastError() ?? []].flat().join(': ');
+    return ['the server has exited', this.log.exitCause() ?? []].flat().join(': ');
   }
 
   private async nextStep(view: View): Promise<Step | undefined> {

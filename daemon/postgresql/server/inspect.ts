@@ -1,4 +1,5 @@
 /** Asks a server for the facts behind the operator's warnings. No decision rests on them. */
+import { LIMIT_NAMES } from './limits.js';
 import type { Postmaster } from './processes.js';
 import type { Session } from './session.js';
 
@@ -23,12 +24,19 @@ const OWN_SETTINGS = [
   'wal_keep_size',
 ];
 
-/** A value can contain a password, so only its digest leaves the server. A restart changes no fixed setting. */
+/**
+ * A value can contain a password, so only its digest leaves the server. A restart changes no fixed setting.
+ * A fallback puts all start-time values on the command line, so their source says nothing. `setting` can have another
+ * notation than `boot_val`, such as octal.
+ */
 const QUERY = `SELECT
   (SELECT coalesce(json_object_agg(name, left(encode(sha256(textsend(setting)), 'hex'), 8) ORDER BY name), '{}')
-    FROM pg_settings WHERE source IN ('configuration file', 'command line') AND setting IS DISTINCT FROM boot_val
+    FROM pg_settings WHERE (source IN ('configuration file', 'command line') OR context = 'postmaster')
+      AND coalesce(reset_val, '') <> coalesce(boot_val, '')
       AND category <> 'File Locations' AND category NOT LIKE '%Recovery Target' AND name <> ALL ($1)) AS settings,
   ARRAY(SELECT name FROM pg_settings WHERE pending_restart AND source <> 'command line' ORDER BY 1) AS "pendingRestart",
+  ARRAY(SELECT name FROM pg_settings WHERE name = ANY ($2) AND source = 'command line') AS "raisedLimits",
+  CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() ELSE false END AS "isPaused",
   ARRAY(SELECT slot_name::text FROM pg_replication_slots slot
     WHERE slot_type = 'logical' AND NOT temporary
       AND NOT (pg_is_in_recovery() AND (active OR to_jsonb(slot) @> '{"synced": true}')) ORDER BY 1) AS "logicalSlots",
@@ -42,6 +50,9 @@ export interface Inspection {
   /** The digests of the values that are not PostgreSQL's defaults. */
   readonly settings: Readonly<Record<string, string>>;
   readonly pendingRestart: readonly string[];
+  /** The limits that its launch has set, in place of the configured ones. */
+  readonly raisedLimits: readonly string[];
+  readonly isPaused: boolean;
   /** On a standby, only those that nothing uses. */
   readonly logicalSlots: readonly string[];
   /** The file that the archiver takes next. */
@@ -50,5 +61,7 @@ export interface Inspection {
 
 /** @throws if the server does not answer */
 export async function inspect(session: Session, postmaster: Postmaster): Promise<Inspection> {
-  return (await session.query<Inspection>(postmaster, QUERY_TIMEOUT_MS, QUERY, [OWN_SETTINGS]))[0] as Inspection;
+  return (
+    await session.query<Inspection>(postmaster, QUERY_TIMEOUT_MS, QUERY, [OWN_SETTINGS, LIMIT_NAMES])
+  )[0] as Inspection;
 }

@@ -10,6 +10,8 @@ const LIMITS = {
   max_locks_per_transaction: 'max_locks_per_xact',
 };
 
+export const LIMIT_NAMES: readonly string[] = Object.keys(LIMITS);
+
 export type SettingReader = (name: string) => Promise<string>;
 
 interface LowLimit {

@@ -7,11 +7,14 @@ import { homeOf, type Layout } from '../layout.js';
 /** Debian rotates the logs here. Elsewhere, the server's logging collector takes over after the start. */
 const DEBIAN_LOGS = '/var/log/postgresql';
 const TAIL_BYTES = 8192;
+const EXIT_CAUSES = [/PANIC: +(.*)/, /LOG: +(.* was terminated by signal .*)/, /LOG: +(received \w+ shutdown request)/];
+/** The fatal error names only pg_hba.conf. Its line is in an earlier message. */
+const ACCESS_MISTAKE = /LOG: +(.*)\n(?:.*(?:DETAIL|HINT): .*\n)*.*CONTEXT: +(line \d+ of configuration file .*)/;
 
 export class ServerLog {
   readonly path: string;
 
-  constructor(layout: Layout) {
+  constructor(private readonly layout: Layout) {
     const [, version, name] = /^\/etc\/postgresql\/(\d+)\/([^/]+)\//.exec(layout.config) ?? [];
     this.path =
       version && existsSync(DEBIAN_LOGS)
@@ -27,19 +30,31 @@ export class ServerLog {
     }
   }
 
-  /** The last fatal error since the keeper launched the server, apart from refused sessions. */
-  lastError(): string | undefined {
-    if (!existsSync(this.path)) return undefined;
+  private sinceLaunch(): string {
+    if (!existsSync(this.path)) return '';
     const fd = openSync(this.path, 'r');
     const buffer = Buffer.alloc(TAIL_BYTES);
     const length = readSync(fd, buffer, 0, TAIL_BYTES, Math.max(0, fstatSync(fd).size - TAIL_BYTES));
     closeSync(fd);
-    const text =
-      buffer
-        .toString('utf8', 0, length)
-        .split(/metronome: (?:launch|resume)\b/)
-        .at(-1) ?? '';
+    const text = buffer.toString('utf8', 0, length);
+    return text.split(/metronome: (?:launch|resume)\b/).at(-1) ?? '';
+  }
+
+  /** The last fatal error since the keeper launched the server, apart from refused sessions. */
+  lastError(): string | undefined {
+    const text = this.sinceLaunch();
     const errors = [...text.matchAll(/(?:FATAL|PANIC): +(?!the database system is|terminating)(.*)/g)];
-    return (errors.find(([line]) => line.startsWith('PANIC')) ?? errors.at(-1))?.[1];
+    const error = (errors.find(([line]) => line.startsWith('PANIC')) ?? errors.at(-1))?.[1];
+    const [, mistake, place] = (error?.startsWith('could not load') && ACCESS_MISTAKE.exec(text)) || [];
+    return place ? `${error}: ${mistake} in ${place}` : error;
+  }
+
+  /** Why the server has exited. A fatal error comes last, since it may be only a session's. */
+  exitCause(): string | undefined {
+    const text = this.sinceLaunch();
+    const logged = EXIT_CAUSES.map((pattern) => pattern.exec(text)?.[1]).find(Boolean);
+    // A postmaster removes this file whenever it ends by itself.
+    const isKilled = existsSync(join(this.layout.datadir, 'postmaster.pid'));
+    return isKilled ? 'its postmaster has crashed, or was killed' : (logged ?? this.lastError());
   }
 }

@@ -22,6 +22,9 @@ const OPTIONS = [
 const NO_TIMEOUTS = `SELECT set_config(name, '0', false) FROM unnest('{idle_session_timeout,transaction_timeout}'::text[]) name
   WHERE current_setting(name, true) <> '0'`;
 
+/** PostgreSQL's code for a session that no rule admits, and for a role that may not log in. */
+const INVALID_AUTHORIZATION = '28000';
+
 export class Session {
   private client: pg.Client | undefined;
 
@@ -43,11 +46,15 @@ export class Session {
   }
 
   private async connect({ socketDirectory, port }: Postmaster): Promise<pg.Client> {
+    const refusal = (cause: string): Error =>
+      new Error(
+        `pg_hba.conf must admit the agent, but ${cause}. Put "local postgres ${this.user} peer" first, and reload`,
+      );
     const client = new pg.Client({
       host: socketDirectory,
       port,
       user: this.user,
-      password: () => '',
+      password: () => Promise.reject(refusal('it asks for a password')),
       database: 'postgres',
       ssl: false,
       application_name: 'metronome',
@@ -56,7 +63,11 @@ export class Session {
     // The pending or next query reports the same error.
     client.on('error', () => {});
     this.client = client;
-    await client.connect();
+    await client.connect().catch((error: Error & { code?: string }) => {
+      throw error.code === INVALID_AUTHORIZATION && /pg_hba|authentication/.test(error.message)
+        ? refusal(`the server says: ${error.message}`)
+        : error;
+    });
     await client.query(NO_TIMEOUTS);
     return client;
   }

@@ -1,5 +1,5 @@
 import { NAME } from '../../shape/request.js';
-import { flag, maybe, type ValueOf, type ValuesOf, variants } from '../../shape/shape.js';
+import { flag, maybe, text, type ValueOf, type ValuesOf, variants } from '../../shape/shape.js';
 import type { ClientEnvironment } from '../cib/client.js';
 import { type Connection, connectDaemon } from '../connection.js';
 import { AGENT_REFERENCE, type AgentReference } from '../executor/executor.js';
@@ -63,7 +63,7 @@ export const CONTROLLER_REQUEST = variants({
   status: { node: maybe(NAME) },
   nodes: { node: maybe(NAME) },
   forget: { resource: NAME, ...CLEANUP_SCOPE },
-  fail: { resource: NAME, agent: AGENT_REFERENCE, ...RESOURCE_ROUTE },
+  fail: { resource: NAME, agent: AGENT_REFERENCE, reason: maybe(text()), ...RESOURCE_ROUTE },
   purge: { node: maybe(NAME), removed: NAME },
   shutdown: { node: maybe(NAME) },
 });
@@ -82,8 +82,11 @@ export interface ControllerClient {
    * @returns the report, as `crm_resource` prints it
    */
   cleanUp?(request: WholeCleanup): Promise<string>;
-  /** Records a resource as failed. */
-  fail(resource: string, agent: AgentReference, route: ResourceRoute): Promise<void>;
+  /**
+   * Records a resource as failed.
+   * @param reason Pacemaker ignores it
+   */
+  fail(resource: string, agent: AgentReference, route: ResourceRoute, reason?: string): Promise<void>;
   /** Removes a node from a controller's node cache, unless it is still a member. */
   purge(removed: string, node?: string): Promise<void>;
   /** Move a node's resources away, then stop its controller; resolves when the shutdown has begun. */
@@ -107,7 +110,7 @@ export function controllerOver(connection: Connection): ControllerClient {
     status: (node) => send({ kind: 'status', node }),
     nodes: () => send({ kind: 'nodes' }),
     forget: (resource, scope) => send({ kind: 'forget', resource, ...scope }),
-    fail: (resource, agent, route) => send({ kind: 'fail', resource, agent, ...route }),
+    fail: (resource, agent, route, reason) => send({ kind: 'fail', resource, agent, reason, ...route }),
     purge: (removed, node) => send({ kind: 'purge', removed, node }),
     shutDown: (node) => send({ kind: 'shutdown', node }),
     events: (request) => connection.request(request),

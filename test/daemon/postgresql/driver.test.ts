@@ -13,7 +13,7 @@ import { Keeper } from '../../../daemon/postgresql/keeper/keeper.js';
 import { runRepair } from '../../../daemon/postgresql/keeper/repair.js';
 import { settingsOf } from '../../../daemon/postgresql/parameters.js';
 import { recordDirectory, runFilesOf } from '../../../daemon/postgresql/residence.js';
-import { RunFiles, type Settings } from '../../../daemon/postgresql/run-files.js';
+import { RunFiles, type Settings, sinceBoot } from '../../../daemon/postgresql/run-files.js';
 import { readControl } from '../../../daemon/postgresql/server/control.js';
 import { canStartAsPrimary, checkLevel, launchServer } from '../../../daemon/postgresql/server/launch.js';
 import { ServerLog } from '../../../daemon/postgresql/server/log.js';
@@ -53,19 +53,61 @@ for (const [name, [ledger, server, failure]] of Object.entries(DISK_FAULTS))
     const { root, settings, disk } = nodeWith(t, { 'run/keeper/status.json': '' });
     symlinkSync(ledger, join(disk.home, 'ledger.json'));
     const files = new RunFiles(join(root, 'run'));
-    const orders = { run: 'run', settings };
+    const orders = { run: 'run', settings, attempt: { id: 'a', deadline: 0 } };
     files.order(orders);
-    files.report({ run: 'run', at: 0, isStarted: true, server });
-    const published = new Map<string, unknown>([['db-report', 'primary']]);
+    files.report({ run: 'run', at: 0, isStarted: true, server, promoted: 'a' });
+    const published = new Map<string, unknown>([
+      ['db-report', 'primary'],
+      ['master-db', 1010],
+    ]);
     const attributes = {
       query: async () => [],
       update: async (updates: AttributeUpdate[]) => updates.map(({ name, value }) => published.set(name, value)),
     } as unknown as Attributes;
     const cib = { call: async () => ({}) } as unknown as CibClient;
-    await new Keeper(files, orders, new Bulletin(attributes, 'db', 'n1'), cib).run(() => files.status('run')?.at === 0);
+    const recorded: unknown[] = [];
+    const record = async (reason: string) => void recorded.push([reason, published.get('master-db')]);
+    const keeper = new Keeper(files, orders, new Bulletin(attributes, 'db', 'n1'), cib, record);
+    await keeper.run(() => files.status('run')?.at === 0);
+    t.same(recorded, failure ? [[files.status('run')?.failure, 1010]] : [], 'the failure is recorded before its score');
     if (failure) t.match(files.status('run')?.failure, failure);
     else t.equal(files.status('run')?.failure, undefined);
     t.equal(published.get('db-report'), failure ? undefined : 'primary', 'only a failed node withdraws its report');
+  });
+
+t.test('a recurring monitor repeats a recorded failure only if no recovery follows', async (t) => {
+  const { root, settings } = nodeWith(t, { 'run/keeper/status.json': '' });
+  const files = new RunFiles(join(root, 'run'));
+  files.order({ run: 'run', settings, attempt: { id: 'a', deadline: 0 } });
+  files.noteKeeper(identify(process.pid));
+  const monitor = async (interval: string, recordedAt?: number): Promise<number> => {
+    files.report({ run: 'run', at: sinceBoot(), promoted: 'a', failure: 'it has exited', recordedAt });
+    return (await new Actions(files, { METRONOME_DIR: root, OCF_RESKEY_CRM_meta_interval: interval }).monitor()).exit;
+  };
+  t.equal(await monitor('5000', sinceBoot()), 8);
+  t.equal(await monitor('0', sinceBoot()), 9, 'a probe reports it');
+  t.equal(await monitor('5000', sinceBoot() - 11_000), 9);
+  t.equal(await monitor('5000'), 9);
+});
+
+const SESSION_ERROR = 'FATAL:  password authentication failed for user "app"\n';
+const EXITS: [cause: string, log: string, files?: Record<string, string>][] = [
+  ['its postmaster has crashed, or was killed', SESSION_ERROR, { 'data/postmaster.pid': '' }],
+  ['checkpointer process (PID 7) was terminated by signal 9: Killed', `LOG:  CAUSE\n${SESSION_ERROR}`],
+  ['received fast shutdown request', `${SESSION_ERROR}LOG:  CAUSE\n`],
+  ['could not write to file', 'PANIC:  CAUSE\nLOG:  WAL writer process (PID 7) was terminated by signal 6: Aborted\n'],
+  [
+    'could not load pg_hba.conf: invalid connection type "hots" in line 9 of configuration file "/pg_hba.conf"',
+    `[7] LOG:  invalid connection type "hots"\n[7] CONTEXT:  line 9 of configuration file "/pg_hba.conf"
+[7] FATAL:  could not load pg_hba.conf\n`,
+  ],
+];
+
+for (const [cause, log, files] of EXITS)
+  t.test(`the cause of an exit: ${cause}`, async (t) => {
+    const text = `LOG:  received smart shutdown request\nmetronome: launch\n${log.replace('CAUSE', cause)}`;
+    const { settings } = nodeWith(t, { ...files, 'data.metronome/server.log': text });
+    t.equal(new ServerLog(settings.layout).exitCause(), cause);
   });
 
 t.test('a server starts with the limits of its last primary, where they are higher', async (t) => {

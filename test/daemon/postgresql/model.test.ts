@@ -1,4 +1,5 @@
 import t from 'tap';
+import { standingOf } from '../../../daemon/postgresql/core/standing.js';
 import { Random } from '../../simulator/random.js';
 import { FIRST_SEED, seedsOr } from '../../simulator/seeds.js';
 import { type ModelNode, startsWith, World } from './model.js';
@@ -141,6 +142,16 @@ for (const database of [undefined, 'upgraded'])
       t.ok(world.nodes.every((node) => startsWith(node.files?.wal ?? [], [0, -1])));
     },
   );
+
+t.test('a base backup beside a working primary is told only to copy again', async (t) => {
+  const view = threeNodes().second.view();
+  const data = view.data && { ...view.data, isStamped: false, isReplaced: true, isUnfinished: true };
+  const { reason } = standingOf(
+    { ...view, data, server: { kind: 'stopped' } },
+    { resource: 'db', isLowOnSpace: false, isStalled: false, error: undefined, repair: undefined },
+  );
+  t.match(reason, /crm node status-attr n1 set db-copy-again 1$/);
+});
 
 t.test('a standby whose replay is blocked offers no position until its restart', async (t) => {
   const { world, first, second } = threeNodes();
