@@ -84,9 +84,9 @@ const STAGES: Record<string, Stage> = {
   },
   async 'no node was copied again'(t, hosts) {
     const copies = await hosts.each((host) =>
-      hosts.run(host, "grep -cE 'metronome: (join|copy)$' /var/log/postgresql/*.log || true"),
+      hosts.run(host, "grep -c 'metronome: copy$' /var/log/postgresql/*.log || true"),
     );
-    t.same(copies.map(Number), [0, 1, 1]);
+    t.same(copies.map(Number), [0, 0, 0], 'the first copies are logged as joins');
   },
 };
 
