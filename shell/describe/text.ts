@@ -19,9 +19,15 @@ const joined = (separator: string, ...parts: Part[]): string => parts.filter(Boo
 const timeText = (time: string): string => momentText(Date.parse(time)).slice(0, -':00'.length);
 const shortened = (line: string): string => (line.length > TEXT_WIDTH ? `${line.slice(0, TEXT_WIDTH - 3)}...` : line);
 
+/** A command at the end gets a line of its own, however long, so that it can be pasted. */
+function linesOf(entry: string): string[] {
+  const [text = '', ...commands] = entry.replace(/\p{Cc}/gu, ' ').split(/(?<=:) (?=crm )/);
+  return [...wrap(text, TEXT_WIDTH, 2), ...commands.map((command) => `  ${command}`)];
+}
+
 const field = (label: string, ...entries: Part[]): string[] =>
   entries
-    .flatMap((entry) => (entry ? wrap(entry.replace(/\p{Cc}/gu, ' '), TEXT_WIDTH, 2) : []))
+    .flatMap((entry) => (entry ? linesOf(entry) : []))
     .map((line, at) => (at === 0 ? `${label}:` : '').padEnd(LABEL_WIDTH) + line);
 
 function originText({ origin, from, rule, varies, value }: EffectiveSetting): string {
