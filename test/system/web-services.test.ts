@@ -366,7 +366,7 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     await page.getByRole('button', { name: 'Apply' }).waitFor();
     t.notMatch(await dialog.innerText(), 'refresh', 'the cluster probes by itself');
     await press('Apply');
-    await page.getByText('The probes found no change.').waitFor();
+    await page.getByText('the probes found no change').waitFor();
     await settle();
     t.match(await must('crm configure get_property maintenance-mode'), 'false');
   });
