@@ -38,7 +38,7 @@ ADDITIONAL = re.compile("|".join([
     r"INFO: \d+: [\w, -]+ ha(s|ve) no monitor, .* \[resource-unmonitored\]",
     r"WARNING: \d+: \w+ has no monitor for the promoted role, .* \[primary-unmonitored\]",
     # verify and commit pass on the scheduler's deprecation warnings.
-    r"WARNING: \d+: Support for rules with node attribute expressions in op or op_defaults is deprecated .*",
+    r"WARNING: \d+: \w+: Support for rules with node attribute expressions in op or op_defaults is deprecated .*",
     # The cluster ignores a resource's operations beside an id-ref.
     r"WARNING: \d+: \w+: its own operations are ignored, because it refers to [\w-]+",
     # The members of a set that is not sequential relate only to other sets.
