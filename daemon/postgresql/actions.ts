@@ -11,7 +11,7 @@ import type { Report } from './core/view.js';
 import { homeOf, layoutProblem, tablespaceProblem } from './layout.js';
 import { nodeOf, parameter, parameterProblem, policyOf, resourceOf, settingsOf } from './parameters.js';
 import { recordDirectory, takenDirectories } from './residence.js';
-import { type Orders, type RunFiles, type Settings, type Status, sinceBoot } from './run-files.js';
+import { hasPromoted, type Orders, type RunFiles, type Settings, type Status, sinceBoot } from './run-files.js';
 import { isAlive, serverProcesses, stopServer, waitUntil } from './server/processes.js';
 import { becomeUser, endKeeper, PROGRAM, replaceKeeper } from './supervise.js';
 
@@ -198,13 +198,14 @@ export class Actions {
       return { exit: OCF.notRunning };
     }
     this.order(orders);
-    const { failure, promoted, recordedAt } = await this.status(orders).catch((error: Error) => {
+    const status = await this.status(orders).catch((error: Error) => {
       // A keeper cannot start while a daemon of the cluster respawns, which is no fault of the server.
       const last = this.files.status(orders.run);
       if (last && isAlive(last.server) && sinceBoot() < last.at + UNWATCHED_LIMIT_MS) return last;
       throw error;
     });
-    const isPromoted = promoted !== undefined && promoted === orders.attempt?.id;
+    const { failure, recordedAt } = status;
+    const isPromoted = hasPromoted(status, orders);
     const isProbe = Number(parameter(this.env, 'CRM_meta_interval') ?? 0) === 0;
     const isCounted = !isProbe && recordedAt !== undefined && sinceBoot() < recordedAt + RECOVERY_DUE_MS;
     if (failure !== undefined && !isCounted) return failed(failure, isPromoted ? OCF.failedPromoted : OCF.error);

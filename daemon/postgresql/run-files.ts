@@ -54,6 +54,10 @@ export interface Status {
   readonly reason?: string | undefined;
 }
 
+/** Whether the current attempt has made the server a primary. */
+export const hasPromoted = ({ promoted }: Status, { attempt }: Orders): boolean =>
+  promoted !== undefined && promoted === attempt?.id;
+
 /** Milliseconds on a monotonic clock that all processes share. */
 export const sinceBoot = (): number => uptime() * 1000;
 

@@ -7,7 +7,7 @@ import { isRefused, isResting } from '../core/election.js';
 import { SCORES, type Standing, standingOf } from '../core/standing.js';
 import type { Step } from '../core/step.js';
 import { hasWon, isIntact, type Report, type Server, SILENT, type View } from '../core/view.js';
-import { type Orders, type RunFiles, type Status, sinceBoot } from '../run-files.js';
+import { hasPromoted, type Orders, type RunFiles, type Status, sinceBoot } from '../run-files.js';
 import { Backlog } from '../server/archive.js';
 import { putStandbySignal } from '../server/launch.js';
 import { ServerLog } from '../server/log.js';
@@ -107,8 +107,7 @@ export class Keeper {
   /** A failed primary's score gets it demoted before the next monitor, so the controller must have the failure first. */
   private async noteFailure(failure: string | undefined): Promise<void> {
     if (failure === undefined || this.status.failure !== undefined) return;
-    const { promoted } = this.status;
-    const isPromoted = promoted !== undefined && promoted === this.orders.attempt?.id;
+    const isPromoted = hasPromoted(this.status, this.orders);
     this.note({ failure, isFrozen: this.server.kind === 'frozen', recordedAt: isPromoted ? sinceBoot() : undefined });
     if (!isPromoted) return;
     await withTimeout(CONTROLLER_TIMEOUT_MS, this.recordFailure(failure)).catch(({ message }: Error) => {
