@@ -235,7 +235,7 @@ function keepsStaged(session: Session, isLeftStaged: boolean): boolean {
   const safeguard = isLeftStaged && safeguardOf({ options });
   if (safeguard || onlyReports(change.effect)) {
     openWorkspace?.undo();
-    const misplaced = `${safeguard} holds only for its line, and this one commits nothing: give it to \`commit\``;
+    const misplaced = `${safeguard} applies only to its line, and this one commits nothing: give it to \`commit\``;
     report(session, safeguard ? new CibError('EINVAL', misplaced) : undeclared(session, 'stage edits'));
     return false;
   }

@@ -58,7 +58,7 @@ A time is local unless UTC or an offset follows the time of day. A day alone mea
 
 In a history, 2h is two hours ago, a weekday is its latest occurrence, and a time of day is today's. For --at, all three lie ahead. As in crmsh, \`history limit\` and \`report\` read 30m as months and 2h as 02:00; write 30min and 2H there.
 
---since and --until filter \`cib log\`, \`resource logs\`, \`corosync log\`, \`lab logs\` and the lists of \`history\`. They hold for one line, where they replace \`history limit\`. After the keywords \`since\` and \`until\`, a time needs no quotes.`,
+--since and --until filter \`cib log\`, \`resource logs\`, \`corosync log\`, \`lab logs\` and the lists of \`history\`. They apply to one line, where they replace \`history limit\`. After the keywords \`since\` and \`until\`, a time needs no quotes.`,
   },
   {
     name: 'RuleExpressions',
@@ -142,7 +142,7 @@ To let the node with the resources win a fencing race:
 
 ${optionsText()}
 
-These also work anywhere in a line, and then hold for that line: --force, --dry-run, --wait, --if-plan, --no-interrupt,
+These also work anywhere in a line, and then apply to that line: --force, --dry-run, --wait, --if-plan, --no-interrupt,
 --follow, --rollback-on-failure, --comment and -o FORMAT. A long option can be shortened.
 
 To commit exactly what was reviewed, and to see it work:

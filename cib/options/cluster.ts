@@ -138,7 +138,7 @@ export const CLUSTER_OPTIONS: OptionList = {
       type: 'boolean',
       default: 'true',
       advanced: true,
-      short: 'Refuse a start or promotion while another node may still hold the resource',
+      short: 'Refuse a start or promotion while another node may still run the resource',
       long: 'A second check of the resource history, independent of the scheduler, for resources that require fencing.',
     },
     {

@@ -318,7 +318,8 @@ export class Launcher implements Machine<LauncherEvent, LauncherEffect> {
     else if (!end) report('error', 'terminated');
     else if (end.kind === 'signalled')
       report(end.signal === 9 ? 'warning' : 'error', `terminated with signal ${end.signal} (${end.name})`);
-    else if (end.status === HELD) this.log('notice', 'Shutting down because fencing-loop-limit holds this node');
+    else if (end.status === HELD)
+      this.log('notice', 'Shutting down because this node is held out by fencing-loop-limit');
     else if (end.status === 0) this.log('info', `${label} exited with status 0 (OK)`);
     else if (end.status === PANIC) report('error', 'requested a panic of this node');
     else if (end.status === FATAL) this.log('warning', `Shutting cluster down because ${label} had fatal failure`);

@@ -58,7 +58,7 @@ export async function beginHold(log: Log): Promise<boolean> {
     await run(
       ...DETACHED,
       `--unit=${HOLD}`,
-      '--description=Cluster node held by fencing-loop-limit',
+      '--description=Cluster node held out by fencing-loop-limit',
       ...properties.map((property) => `--property=${property}`),
       ...command,
     );
@@ -84,7 +84,7 @@ async function runsCorosyncAlone(): Promise<boolean> {
 async function completeStart(root: Section): Promise<void> {
   if (!(await runsCorosyncAlone())) return;
   await sleep(START_GRACE_MS);
-  if (await runsCorosyncAlone()) await startCluster(root, 'Corosync was started on a held node');
+  if (await runsCorosyncAlone()) await startCluster(root, 'Corosync was started on a node that is held out');
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Environment } from '../os/environment.js';
 import { isLab } from '../os/lab.js';
 
 export const HELD_HERE =
-  'fencing-loop-limit holds this node out of the cluster. `crm status` on another node has the cause. Remove it, and then run: crm cluster start';
+  'This node is held out of the cluster by fencing-loop-limit. `crm status` on another node has the cause. Remove it, and then run: crm cluster start';
 
 /** Whether the unit that replaces the cluster services on a held node exists. */
 export const isHeldHere = (env: Environment): boolean =>

@@ -84,7 +84,7 @@ class ScenarioRun {
           const { expectation } = step;
           if (problem !== undefined)
             throw new StepFailure(problem, expectation.kind === 'active' ? expectation.resource.id : undefined);
-          this.log(`${step.text}: holds`);
+          this.log(`${step.text}: met`);
         });
       } else if (this.failures.length > 0 || !(await this.attempt(step, () => this.event(step, step.event)))) return;
     }

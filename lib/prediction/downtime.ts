@@ -70,7 +70,8 @@ export function predictDowntime(
   let elapsed = INSTANT;
   let migrations = new Map<string, CriticalPath>();
   for (const { cluster, operations, performed, resumed = [], callsHeld } of transitions) {
-    if (callsHeld) elapsed = { ...elapsed, unrecorded: ['the start of a held node', ...elapsed.unrecorded] };
+    if (callsHeld)
+      elapsed = { ...elapsed, unrecorded: ['the start of a node that is held out', ...elapsed.unrecorded] };
     const graph = cluster.graph ?? { synapses: [] };
     const paths = criticalPaths(
       graph,

@@ -174,7 +174,7 @@ export function descriptionText(description: Description): string {
     ),
     ...field('Tags', description.tags.join(', ')),
     ...field('Rules at', at && timeText(at)),
-    ...field('Held by', description.holds.join(', ')),
+    ...field('Obstacles', description.holds.join(', ')),
     ...field('Params', ...settingLines(settings, 'params')),
     ...field('Attributes', ...settingLines(settings, 'attributes')),
     ...field('Meta', ...settingLines(settings, 'meta')),

@@ -101,7 +101,7 @@ export class OptionScanner {
     const [name, row] = match;
     if (own.length === 1) return { name, row, values: this.own };
     if (name in LINE_OPTIONS) return { name, row, values: this.crm };
-    throw new SyntaxFault(`--${name} holds for a whole run of crm: write it directly after \`crm\``, words, at);
+    throw new SyntaxFault(`--${name} applies to a whole run of crm: write it directly after \`crm\``, words, at);
   }
 
   private unknownText(flag: string, matches: readonly (readonly [string, OptionRow])[]): string {

@@ -60,7 +60,7 @@ export function textOf(value: unknown, what: string): string {
   if (typeof value !== 'string' && typeof value !== 'boolean' && !Number.isFinite(value))
     throw invalid(`${what}: expected a string, a finite number or a boolean`);
   const text = String(value);
-  if (toXmlText(text) !== text) throw invalid(`${what} has a character that XML cannot hold`);
+  if (toXmlText(text) !== text) throw invalid(`${what} has a character that XML does not allow`);
   return text;
 }
 

@@ -80,8 +80,8 @@ if (withDebianHosts(PACKAGES, prepare))
             t.match(output, WHY, command);
             t.match(output, 'crm cluster start node3', command);
           }
-          t.match(await hosts.run('node1', 'crm resource why site node3'), /held by fencing-loop-limit/);
-          t.match((await hosts.attempt('node3', 'crm status')).output, /fencing-loop-limit holds this node/);
+          t.match(await hosts.run('node1', 'crm resource why site node3'), /held out by fencing-loop-limit/);
+          t.match((await hosts.attempt('node3', 'crm status')).output, /This node is held out of the cluster/);
         },
 
         'stays out after a reboot': async (t, hosts) => {

@@ -32,7 +32,7 @@ const HELP = {
   operation_duration_seconds: 'Duration of the recorded run of an operation.',
   operation_timeout_seconds: 'Configured timeout of that operation.',
   fencing_actions: 'Actions in the fencing history.',
-  blocks: 'Actions that a safeguard of the cluster is holding back.',
+  blocks: 'Actions that a safeguard of the cluster is blocking.',
   rollback_deadline_timestamp_seconds: 'When an unconfirmed commit will be rolled back.',
   rollbacks_failed: 'Failed rollbacks that have not been dismissed.',
   health_findings: 'Findings of the health check on the CIB.',

@@ -76,7 +76,7 @@ export function Grid({ view: { nodes, services, resources }, selected }: Props) 
               {nodes.map((node) => (
                 <NodeHead key={node.id} node={node} name={names.get(node.id)} />
               ))}
-              <th scope="col">Holds and causes</th>
+              <th scope="col">Obstacles and causes</th>
             </tr>
           </thead>
           <tbody>{rows}</tbody>

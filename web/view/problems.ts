@@ -99,7 +99,7 @@ function nodeProblems({ id, state, text, health, kind, held }: NodeView): Proble
     return [
       {
         level: kind === 'cluster' ? 'warning' : 'notice',
-        text: `${id} is ${held ? 'held by fencing-loop-limit' : 'offline'}`,
+        text: `${id} is ${held ? 'held out by fencing-loop-limit' : 'offline'}`,
         node: id,
         isCause: kind === 'cluster',
       },

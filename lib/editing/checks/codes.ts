@@ -38,7 +38,7 @@ export const CODES = {
   'resource-ignored': ['error', 'The scheduler cannot use a resource, such as a promotable clone of a systemd unit.'],
   'operation-ignored': ['error', 'A recurring operation repeats another one, or its action cannot recur.'],
   'constraint-ignored': ['error', 'The scheduler cannot use a constraint. Some cases are warnings.'],
-  'rule-invalid': ['error', 'A rule cannot be evaluated, so it never holds.'],
+  'rule-invalid': ['error', 'A rule cannot be evaluated, so it is never true.'],
   'fencing-disabled': ['error', 'A setting needs fencing, which is disabled. Some cases are warnings.'],
   'node-duplicate': ['warning', 'Two nodes have the same name.'],
   'status-invalid': ['error', 'The scheduler ignores an entry of the status section.'],

@@ -35,7 +35,7 @@ export function checkDates({ id, element }: ConfiguredObject): CheckFinding[] {
             ...findingOn(
               element.get('uname') ?? id,
               'rule-never-holds',
-              `the date condition with ${name}=${value} never holds, because ${reason}`,
+              `the date condition with ${name}=${value} is never true, because ${reason}`,
             ),
             word: value,
             after: [name],

@@ -268,7 +268,7 @@ export class World {
     const { held, quorum } = this.facts;
     if (held.length === 0 || quorum.isQuorate || this.controllers.length === 0) return false;
     for (const node of this.nodes.filter(({ name }) => held.includes(name))) {
-      this.assumptions.add(`${node.name}, which fencing-loop-limit holds, joins when the others lose quorum`);
+      this.assumptions.add(`${node.name}, which is held out by fencing-loop-limit, joins when the others lose quorum`);
       this.powerOn(node);
     }
     this.updateQuorum();

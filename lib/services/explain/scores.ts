@@ -99,7 +99,7 @@ export function statesOf(cluster: Cluster, node: Node): NodeState[] {
   const add = (text: string, kind: NodeState['kind'] = 'node'): void => void states.push({ kind, text });
   if (node.unclean) add(node.online ? 'unclean' : 'unclean (offline, not yet fenced)');
   else if (node.pending) add('pending');
-  else if (!node.online) add(holdOf(cluster, node) ? 'offline (held by fencing-loop-limit)' : 'offline');
+  else if (!node.online) add(holdOf(cluster, node) ? 'offline (held out by fencing-loop-limit)' : 'offline');
   // The scheduler treats a pending node as if it were in standby.
   const isInStandby = node.pending ? isTrue(node.attributes.get('standby')) : node.standby;
   if (isInStandby && node.standbyOnFail) add('in standby after a failure');

@@ -23,6 +23,6 @@ export async function upgradeStatus(setup: Setup, prefix: string): Promise<strin
     ...nodes.map((result) => (result.ok ? nodeText(result.value) : nodeError(result.node, result.error))),
     ...(version === undefined ? [] : [`The cluster works at protocol version ${version}`]),
     ...problems,
-    record?.isUpgrade ? 'An unfinished upgrade holds the cluster in maintenance mode' : 'No restart is in progress',
+    record?.isUpgrade ? 'An unfinished upgrade keeps the cluster in maintenance mode' : 'No restart is in progress',
   ];
 }

@@ -90,7 +90,7 @@ export const DESCRIPTIONS: Readonly<Record<string, Description>> = {
   rsc_ticket: {
     summary: 'Define a ticket constraint',
     usage: '<id> <ticket>: <resource>[:<role>] [<resource>[:<role>] ...]\n  [loss-policy={stop|demote|fence|freeze}]',
-    help: 'The resources run, or have the role, only while this site holds the ticket. `loss-policy` (default: stop) applies when it is revoked.\n\nA ticket that was never granted counts as revoked, so grant it before you constrain running resources.',
+    help: 'The resources run, or have the role, only while the ticket is granted to this site. `loss-policy` (default: stop) applies when it is revoked.\n\nA ticket that was never granted counts as revoked, so grant it before you constrain running resources.',
     examples: ['rsc_ticket t1 site-a: web loss-policy=fence'],
   },
   fencing_topology: {

@@ -11,7 +11,7 @@ export const FENCE_DEMO = command({
   name: 'fence-demo',
   summary: 'Freeze a node and watch the cluster fence it',
   help:
-    'A frozen node may still hold its resources, so it must be fenced before they are recovered. Another node ' +
+    'A frozen node may still run its resources, so it must be fenced before they are recovered. Another node ' +
     'reboots it with the `fence_lab` agent. Requires a fence_lab resource and fencing-enabled=true; the `npm ' +
     'start` lab has both.',
   effect: 'operates',
@@ -36,7 +36,7 @@ export const FENCE_DEMO = command({
         });
         setTimeout(() => reject(new CibError('ETIME', `${target} was not fenced`)), FENCING_TIMEOUT_MS).unref();
       });
-      session.narrate(`${target} is frozen: it is unresponsive and may still hold its resources\n`);
+      session.narrate(`${target} is frozen: it is unresponsive and may still run its resources\n`);
       lab.freeze(target);
       const by = await fenced;
       session.narrate(`${by} has fenced it (reboot): its resources can be recovered elsewhere\n`);

@@ -82,7 +82,7 @@ function requirePresent(expectation: ScenarioExpectation): StateExpectation {
   return expectation;
 }
 
-const HELP = `Succeeds as soon as the expectation holds. After the timeout (default: ${DEFAULT_TIMEOUT}) it fails, and shows the actual state and its cause. With --timeout 0, and on a CIB file or shadow copy, it checks once. It also waits for the daemons to start or restart, and nothing holds until this node has joined the cluster.
+const HELP = `Succeeds as soon as the expectation is met. After the timeout (default: ${DEFAULT_TIMEOUT}) it fails, and shows the actual state and its cause. With --timeout 0, and on a CIB file or shadow copy, it checks once. It also waits for the daemons to start or restart, and no expectation is met until this node has joined the cluster.
 
 The language is that of \`test\`, without the expectations about events:
 

@@ -76,7 +76,7 @@ export const tableShape = (name: TableName): Shape =>
     `The result of \`get ${name}\``,
   );
 
-const HELP = `Prints flat rows. A resource has a row for each instance. A service is a top-level resource; its one row says where it runs and what holds it, such as a ban, a stop or maintenance mode. Services with problems come first. The activity tells a service that is moving or recovering from one that stays down; a terminal shows it as the state. \`operations\` lists the configured operations, also those of templates; \`resource operations\` has their results. Staged edits are not included.
+const HELP = `Prints flat rows. A resource has a row for each instance. A service is a top-level resource; its one row says where it runs, and the column \`holds\` lists its obstacles, such as a ban, a stop or maintenance mode. Services with problems come first. The activity tells a service that is moving or recovering from one that stays down; a terminal shows it as the state. \`operations\` lists the configured operations, also those of templates; \`resource operations\` has their results. Staged edits are not included.
 
 A terminal shows durations with units, and omits minor columns that do not fit. In a pipe, all columns are present, the fields are separated by tabs, and there is no header unless --header is given. A missing or empty value is \`-\`. A tab, newline or backslash in a value is written as \\t, \\n or \\\\. With \`crm -o json\`, the values are booleans, numbers, text or null. \`schema get\` describes the columns:
 

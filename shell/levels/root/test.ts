@@ -61,7 +61,7 @@ function checkOptions(options: GivenOptions<typeof OPTIONS>['options']): void {
   if (given && !options.live) throw new CibError('EINVAL', `${LIVE_OPTIONS[given].flags[0]} applies only to --live`);
 }
 
-const HELP = `Runs each scenario of the file on a simulation of the cluster, with any staged edits. The cluster itself is not touched. The command fails if an expectation does not hold. --tap prints the Test Anything Protocol.
+const HELP = `Runs each scenario of the file on a simulation of the cluster, with any staged edits. The cluster itself is not touched. The command fails if an expectation is not met. --tap prints the Test Anything Protocol.
 
 --lab runs each scenario on real daemons instead, in a temporary copy of the cluster whose agents are stand-ins. A scenario that a lab cannot reproduce is skipped; the command fails if all are.
 
@@ -109,7 +109,7 @@ Expectations:
   expect <node> [not] fenced
   expect {no|one} node fenced
 
-A <node> is a name, \`node of <rsc>\`, \`that node\` (of the latest event), \`all nodes\`, \`nodes with <name>=<value>\`, \`<node> and <node>\`, or \`each node\`, which repeats the scenario for every online node. Where the sides of a split race, an expectation must hold for every result.`;
+A <node> is a name, \`node of <rsc>\`, \`that node\` (of the latest event), \`all nodes\`, \`nodes with <name>=<value>\`, \`<node> and <node>\`, or \`each node\`, which repeats the scenario for every online node. Where the sides of a split race, an expectation must be met in every result.`;
 
 export const TEST = command({
   name: 'test',

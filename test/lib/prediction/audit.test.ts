@@ -119,8 +119,8 @@ t.test('a held node returns for quorum', async (t) => {
     t.match(each, { losesQuorum: false, fenced: ['n1'], moved: [{ resource: 'x' }] });
     t.same([each?.down, each?.twice], [[], []]);
   }
-  t.match(failure?.assumptions.join(), 'n3, which fencing-loop-limit holds');
-  t.same(failure?.downtime[0]?.unrecorded, ['the start of a held node']);
+  t.match(failure?.assumptions.join(), 'n3, which is held out by fencing-loop-limit');
+  t.same(failure?.downtime[0]?.unrecorded, ['the start of a node that is held out']);
   t.match(withStatus('')[0], { down: ['x'], losesQuorum: true }, 'a node that is only offline does not');
   t.match(withStatus(HELD, FENCED)[0], { losesAllNodes: true }, 'diskless SBD resets the others first');
 });

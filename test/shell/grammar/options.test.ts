@@ -78,7 +78,7 @@ for (const [line, error] of [
   ['resource param vip set ip --dry-run', /Missing value/],
   ['resource stop vip --comment --dry-run', /--comment needs a value/],
   ['resource stop vip --f', /Ambiguous option --f \(--force, --follow/],
-  ['resource stop vip --cib draft', /--cib holds for a whole run/],
+  ['resource stop vip --cib draft', /--cib applies to a whole run/],
   ['resource stop vip -o csv', /Expected -o text, xml or json/],
   ['--forse resource stop vip', /Unknown option --forse \(did you mean --force/],
   ['resource stop vip -hard', /Unknown option -hard/],

@@ -105,7 +105,7 @@ t.test('a held node is offline, and says why', async (t) => {
   await run('get nodes');
   t.match(stdout(), /^alpha\t.*\tfalse\nbeta\toffline\t.*\ttrue\n$/);
   await run('describe beta');
-  t.match(stdout(), /Held by:? +fencing-loop-limit/);
+  t.match(stdout(), /Obstacles:? +fencing-loop-limit/);
 });
 
 t.test('a node has its health and the quorum', async (t) => {
