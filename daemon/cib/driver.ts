@@ -482,7 +482,10 @@ export class Driver {
         return;
       case 'discard-secrets':
         this.secrets.discard(entry.files);
-        if (this.document.secrets) this.secretSets.discard();
+        if (this.document.secrets) {
+          this.dropped.secrets.noteDiscarded(this.document.secrets.secrets);
+          this.secretSets.discard();
+        }
         this.document.secrets = undefined;
         return;
       case 'capture':

@@ -68,6 +68,7 @@ export class Losses {
   record(local: LiveDocument, { lineage: winner, text }: ReplicaDocument, node: string): string | undefined {
     const { element, rank } = local;
     const own = rank.lineage;
+    const discarded = this.secrets.takeDiscarded();
     if (!winner) return undefined;
     const isDisplaced = rank.configurationTerm > 0 && !areRelated(own, winner) && hasResources(element);
     if (!isDisplaced && !lacksSequence(own, winner) && countMissing(own, winner) === 0) return undefined;
@@ -78,7 +79,7 @@ export class Losses {
       winner,
       isDisplaced,
       whole: isSame ? undefined : whole,
-      secrets: local.secrets?.secrets ?? [],
+      secrets: local.secrets?.secrets ?? discarded,
     });
     return isSame ? undefined : changeOf(whole).id;
   }

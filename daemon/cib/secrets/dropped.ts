@@ -13,6 +13,8 @@ export class DroppedSecrets {
   private secrets: readonly StoredSecret[] = [];
   /** The values that are on disk. */
   private saved = this.secrets;
+  /** If a round's winner has no set, the local one is discarded before that CIB arrives. */
+  private discarded: readonly StoredSecret[] = [];
 
   constructor(private readonly host: Pick<WriterOptions, 'files' | 'directory' | 'log'>) {}
 
@@ -25,6 +27,16 @@ export class DroppedSecrets {
     if (!(await files.list(directory)).includes(secretSetName(DROPPED_SECRETS))) return;
     this.secrets = (await readSecretSet(files, directory, DROPPED_SECRETS))?.secrets ?? [];
     this.saved = this.secrets;
+  }
+
+  noteDiscarded(secrets: readonly StoredSecret[]): void {
+    this.discarded = secrets;
+  }
+
+  takeDiscarded(): readonly StoredSecret[] {
+    const { discarded } = this;
+    this.discarded = [];
+    return discarded;
   }
 
   /** Keeps those values of the replaced set that these changes have set. */
@@ -48,7 +60,9 @@ export class DroppedSecrets {
   }
 
   delete(request: SecretRequest): void {
-    this.keep((secret) => !isSameSecret(request, secret));
+    const isOther = (secret: StoredSecret): boolean => !isSameSecret(request, secret);
+    this.keep(isOther);
+    this.discarded = this.discarded.filter(isOther);
   }
 
   private keep(isKept: (secret: StoredSecret) => boolean): void {

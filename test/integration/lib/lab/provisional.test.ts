@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
-import t from 'tap';
+import t, { type Test } from 'tap';
 import { CRM } from '../../../harness/crm.js';
 import { startLab } from '../../../harness/lab-shell.js';
 
@@ -51,7 +51,7 @@ t.test('a split of two nodes in maintenance mode', async (t) => {
   t.match(await sh('crm configure property batch-limit=4'), { status: 0 });
 });
 
-t.test('a node goes on without one that has a later secret', async (t) => {
+async function twoNodes(t: Test) {
   const { sh, lab } = await startLab(t, 2);
   const ok = async (script: string, output = /^/, node = 'node1'): Promise<boolean> =>
     t.match(await sh(script, node), { status: 0, output }, script);
@@ -61,6 +61,11 @@ t.test('a node goes on without one that has a later secret', async (t) => {
     for (; !output.test(run.output) && performance.now() < deadline; run = await sh(script, node)) await pause(200);
     t.match(run, { output }, script);
   };
+  return { sh, lab, ok, eventually };
+}
+
+t.test('a node goes on without one that has a later secret', async (t) => {
+  const { sh, lab, ok, eventually } = await twoNodes(t);
   const ROOT = 'cibadmin --query --no-children';
   await ok('crm -F configure primitive db ocf:pacemaker:Dummy; cibsecret set db fake MadeUp1');
   await lab('stop', 'node2');
@@ -89,4 +94,21 @@ t.test('a node goes on without one that has a later secret', async (t) => {
   await ok(`crm --force cib redo ${revision}`);
   await ok('cibsecret get db fake', /MadeUp2/, 'node2');
   await eventually('find "$T" -name secrets-dropped | wc -l', /^0\n/);
+});
+
+t.test("a merge drops the cluster's first secret", async (t) => {
+  const { sh, lab, ok, eventually } = await twoNodes(t);
+  await ok('crm -F configure primitive db ocf:pacemaker:Dummy');
+  await lab('stop', 'node2');
+  await ok('cibsecret --no-cib set db fake MadeUp1');
+  await lab('kill', 'node1');
+  await lab('start', 'node2');
+  await eventually('crm cluster unblock --yes', /Quorum unblocked/, 'node2');
+  await eventually('cibadmin --query --no-children', /dc-uuid="2"/, 'node2');
+  await ok('crm configure property batch-limit=7', /^/, 'node2');
+  await lab('start', 'node1');
+  await eventually('crm status', /: cibsecret/);
+  const revision = /([\d.]+): cibsecret/.exec((await sh('crm status')).output)?.[1];
+  await ok(`crm cib redo ${revision}`);
+  await ok('cibsecret --no-cib get db fake', /MadeUp1/, 'node2');
 });
