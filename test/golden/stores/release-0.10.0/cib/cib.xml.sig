@@ -1,0 +1,1 @@
+aefed8ec1e4d319bdb666402dbd015ef
