@@ -2,13 +2,16 @@ import { Candidates } from './model/candidates.js';
 import type { ResourceBase } from './model/resource.js';
 import { Role } from './model/role.js';
 
-type InitialFields = Pick<
+export type InitialFields = Pick<
   ResourceBase,
   'cluster' | 'id' | 'xml' | 'originalXml' | 'operations' | 'parent' | 'meta' | 'utilization'
 >;
 
-/** A class, so that all resources have one object shape: their fields are read often. */
-class EmptyResource implements ResourceBase {
+/**
+ * A resource with its configuration and default state. Each kind extends it, so that the compiler gives all fields
+ * fixed places. `Object.assign` on a resource would make every access to any resource a lookup by name.
+ */
+export abstract class BlankResource implements ResourceBase {
   readonly cluster: ResourceBase['cluster'];
   readonly id: ResourceBase['id'];
   readonly xml: ResourceBase['xml'];
@@ -97,6 +100,3 @@ class EmptyResource implements ResourceBase {
     this.utilization = fields.utilization;
   }
 }
-
-/** A resource with its configuration and default state. */
-export const blankResource = (fields: InitialFields): ResourceBase => new EmptyResource(fields);

@@ -16,7 +16,6 @@ import { cloneOf } from './model/relations.js';
 import type { MultipleActive, Resource, ResourceBase } from './model/resource.js';
 import { Role } from './model/role.js';
 import { unpackRequires } from './requires.js';
-import { blankResource } from './resource-base.js';
 import { targetRole } from './target-role.js';
 import { withTemplate } from './template.js';
 
@@ -61,18 +60,16 @@ function createResource(
     return undefined;
   }
   const meta = metaAttributes(cluster, { xml, parent }, instance);
-  const resource = reader.create(
-    blankResource({
-      cluster,
-      id: instance === undefined ? id : `${id}:${instance}`,
-      xml,
-      originalXml: original,
-      operations: operationsOf(cluster, xml),
-      parent,
-      meta,
-      utilization: pairsOf(cluster, xml, 'utilization'),
-    }),
-  );
+  const resource = reader.create({
+    cluster,
+    id: instance === undefined ? id : `${id}:${instance}`,
+    xml,
+    originalXml: original,
+    operations: operationsOf(cluster, xml),
+    parent,
+    meta,
+    utilization: pairsOf(cluster, xml, 'utilization'),
+  });
   readMeta(resource);
   const build: Build = (element, within, number) => unpackResource(cluster, element, within, number);
   if (!reader.unpack(resource, build)) return undefined;

@@ -5,8 +5,9 @@ import { configError } from '../log.js';
 import { Candidates, candidate } from '../model/candidates.js';
 import { isRemote } from '../model/node.js';
 import { within } from '../model/relations.js';
-import type { Bundle, Clone, Replica, Resource, ResourceBase } from '../model/resource.js';
+import type { Bundle, Clone, Replica, Resource } from '../model/resource.js';
 import { createNode, findNode } from '../nodes.js';
+import { BlankResource } from '../resource-base.js';
 import { addressResource, containerResource, nextAddress, type ReplicaPlan } from './bundle-container.js';
 import { addRemoteSettings, type BundleSettings, hasConnection, readSettings, remotePort } from './bundle-settings.js';
 import { type Build, checkInstances, type KindReader } from './kind.js';
@@ -15,20 +16,19 @@ const SOURCE = 'pe__unpack_bundle';
 /** A bundled instance's score on its own guest node. */
 const OWN_NODE_SCORE = 500;
 
+class BundleResource extends BlankResource implements Bundle {
+  readonly kind = 'bundle';
+  engine: Bundle['engine'] = 'docker';
+  image: string | undefined = undefined;
+  readonly replicas: Replica[] = [];
+  replicaCount = 0;
+  replicasPerHost = 1;
+  promotedMax = 0;
+  child: Clone | undefined = undefined;
+}
+
 export const bundleReader: KindReader<Bundle> = {
-  create(base) {
-    const own: Omit<Bundle, keyof ResourceBase> = {
-      kind: 'bundle',
-      engine: 'docker',
-      image: undefined,
-      replicas: [],
-      replicaCount: 0,
-      replicasPerHost: 1,
-      promotedMax: 0,
-      child: undefined,
-    };
-    return Object.assign(base, own);
-  },
+  create: (fields) => new BundleResource(fields),
 
   unpack(bundle, build) {
     const { xml, cluster } = bundle;
@@ -45,8 +45,9 @@ export const bundleReader: KindReader<Bundle> = {
       bundle.child = build(bundledClone(bundle, settings, primitive), bundle) as Clone | undefined;
       if (!bundle.child) return false;
     }
-    const { engine, image, promotedMax } = settings;
-    Object.assign(bundle, { engine, image, promotedMax });
+    bundle.engine = settings.engine;
+    bundle.image = settings.image;
+    bundle.promotedMax = settings.promotedMax;
     bundle.replicaCount = settings.replicas;
     bundle.replicasPerHost = settings.replicasPerHost;
     return makeReplicas(bundle, settings, build);
@@ -181,7 +182,8 @@ function makeConnection(
     for (const resource of within(top)) {
       const other = resource.candidates.get(node);
       if (!other) continue;
-      Object.assign(other, { score: -INFINITY_SCORE, probe: 'never' });
+      other.score = -INFINITY_SCORE;
+      other.probe = 'never';
       cluster.scoreTrace?.add(resource, node, -INFINITY_SCORE, { source: 'node' });
     }
   }

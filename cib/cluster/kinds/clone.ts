@@ -3,28 +3,28 @@ import { isTrue } from '../../options/boolean.js';
 import type { Element } from '../../xml/element.js';
 import { configError, warnOnce } from '../log.js';
 import { within } from '../model/relations.js';
-import type { Clone, Resource, ResourceBase } from '../model/resource.js';
+import type { Clone, Resource } from '../model/resource.js';
+import { BlankResource } from '../resource-base.js';
 import { type Build, checkInstances, type KindReader } from './kind.js';
 
+class CloneResource extends BlankResource implements Clone {
+  readonly kind = 'clone';
+  cloneMax = 0;
+  cloneNodeMax = 1;
+  promotedMax = 0;
+  promotedNodeMax = 0;
+  promotedInstances = 0;
+  ordered = false;
+  interleave = false;
+  totalClones = 0;
+  promotionAdded = false;
+  promotionConstrained = false;
+  readonly notifications: Clone['notifications'] = new Map();
+  childXml: Element = this.xml;
+}
+
 export const cloneReader: KindReader<Clone> = {
-  create(base) {
-    const own: Omit<Clone, keyof ResourceBase> = {
-      kind: 'clone',
-      cloneMax: 0,
-      cloneNodeMax: 1,
-      promotedMax: 0,
-      promotedNodeMax: 0,
-      promotedInstances: 0,
-      ordered: false,
-      interleave: false,
-      totalClones: 0,
-      promotionAdded: false,
-      promotionConstrained: false,
-      notifications: new Map(),
-      childXml: base.xml,
-    };
-    return Object.assign(base, own);
-  },
+  create: (fields) => new CloneResource(fields),
 
   unpack(clone, build) {
     readOptions(clone);

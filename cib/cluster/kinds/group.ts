@@ -1,10 +1,18 @@
 import { booleanValue } from '../../options/boolean.js';
 import { configError, warnOnce } from '../log.js';
 import type { Group } from '../model/resource.js';
+import { BlankResource } from '../resource-base.js';
 import type { KindReader } from './kind.js';
 
+class GroupResource extends BlankResource implements Group {
+  readonly kind = 'group';
+  ordered = true;
+  colocated = true;
+  detached: Group['detached'] = [];
+}
+
 export const groupReader: KindReader<Group> = {
-  create: (base) => Object.assign(base, { kind: 'group', ordered: true, colocated: true, detached: [] } as const),
+  create: (fields) => new GroupResource(fields),
 
   unpack(group, build) {
     group.ordered = legacyFlag(group, 'ordered');

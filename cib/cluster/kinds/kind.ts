@@ -1,6 +1,7 @@
 import { CibError } from '../../result/error.js';
 import type { Element } from '../../xml/element.js';
-import type { Resource, ResourceBase } from '../model/resource.js';
+import type { Resource } from '../model/resource.js';
+import type { InitialFields } from '../resource-base.js';
 
 /**
  * Creates a child resource from its element.
@@ -11,8 +12,8 @@ export type Build = (element: Element, parent: Resource, instance?: string) => R
 
 /** How a kind of resource is read from its element. */
 export interface KindReader<R extends Resource = Resource> {
-  /** Extends the common fields with this kind's defaults. */
-  create(base: ResourceBase): R;
+  /** A resource with this kind's defaults. */
+  create(fields: InitialFields): R;
   /**
    * Reads the settings specific to this kind, and creates the children.
    * @returns false if the configuration is invalid, which is logged

@@ -2,18 +2,20 @@ import { configError, configWarning } from '../log.js';
 import { agentCapabilities } from '../model/agent.js';
 import { topResource, within } from '../model/relations.js';
 import type { Clone, Primitive, Resource } from '../model/resource.js';
+import { BlankResource } from '../resource-base.js';
 import type { KindReader } from './kind.js';
 
+class PrimitiveResource extends BlankResource implements Primitive {
+  readonly kind = 'primitive';
+  readonly agent: Primitive['agent'] = {
+    class: this.xml.get('class') ?? 'unknown',
+    provider: this.xml.get('provider'),
+    type: this.xml.get('type') ?? 'unknown',
+  };
+}
+
 export const primitiveReader: KindReader<Primitive> = {
-  create(base) {
-    const { xml } = base;
-    const agent = {
-      class: xml.get('class') ?? 'unknown',
-      provider: xml.get('provider'),
-      type: xml.get('type') ?? 'unknown',
-    };
-    return Object.assign(base, { kind: 'primitive', agent } as const);
-  },
+  create: (fields) => new PrimitiveResource(fields),
 
   unpack(primitive) {
     const standard = primitive.xml.get('class');
