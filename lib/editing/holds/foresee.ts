@@ -3,17 +3,23 @@ import { unpack } from '../../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
+import type { AgentModel } from '../../prediction/engine/agent-model.js';
+import { reactionTo } from '../../prediction/engine/change.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { SimulatedCluster } from '../../simulation/simulated-cluster.js';
 import { simulateTransition } from '../../simulation/transition.js';
 import { withStatus } from '../impact/edits.js';
 import { editedCopy } from '../impact/preview.js';
 
-/** The state after the transition that the cluster's own scheduler calculates for a CIB, if every action succeeds. */
+/**
+ * The state after the transition that the cluster's own scheduler calculates for a CIB, if every action succeeds.
+ * @param agents our scheduler then goes on until the cluster is idle, with the promotion scores that they set
+ */
 export async function foresee(
   client: CibClient,
   cib: Element,
   now: number,
+  agents?: AgentModel,
 ): Promise<{ cib: Element; cluster: Cluster }> {
   const options = { now, noCounts: true };
   const installed = await client.installedScheduler?.();
@@ -25,6 +31,10 @@ export async function foresee(
     : cib.clone();
   const { root } = await upgradeConfigured(played);
   const scheduled = installed ? undefined : schedule(root, options);
+  if (scheduled && agents) {
+    const status = reactionTo(scheduled, { agents }).status();
+    return { cib: withStatus(cib, status), cluster: unpack(withStatus(root, status), options) };
+  }
   if (scheduled?.graph) {
     simulateTransition(scheduled, scheduled.graph, new SimulatedCluster(root, Math.floor(now / 1000)), [], () => {});
   }
