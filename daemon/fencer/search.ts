@@ -16,7 +16,7 @@ import { isEligible, type LocalDevices, type LocalOutput } from './local.js';
 const TARGET_LIST_LIFETIME_MS = 60_000;
 /** Exit statuses of `status` for a known target: powered on, or off. */
 const KNOWN_TARGET: ReadonlySet<number> = new Set([0, 2]);
-const NOT_ITS_TARGET = 'It cannot select a target, and the configuration does not give it only this one';
+const NOT_ITS_TARGET = 'It switches only one machine, and that is not known to be the target';
 
 export interface DeviceQuery {
   readonly target: string;
