@@ -83,6 +83,8 @@ export class SteppedCluster {
   onStart: ((id: string) => void) | undefined;
   /** Replaces the state that the controller reports. */
   controllerState: string | undefined;
+  /** Its daemons serve cleanups, and each request has its effect before the next. */
+  cleansUp = false;
   private readonly cib: Cib;
   private time = 1e12;
   private inFlight: Operation[] = [];
@@ -187,10 +189,15 @@ export class SteppedCluster {
     const status = async () => ({
       state: this.controllerState ?? (this.inFlight.length > 0 ? 'S_TRANSITION_ENGINE' : 'S_IDLE'),
     });
+    const erase = (node: string, path: string) =>
+      this.call({ operation: 'delete', xpath: `//node_state[@uname='${node}']//${path}`, options: { multiple: true } });
+    const forget = (id: string, { node }: { node: string }) => erase(node, `lrm_resource[@id='${id}']`);
+    const clearFailures = ({ node, resource }: { node: string; resource: string }) =>
+      erase(node, `nvpair[contains(@name, '-${resource}#')]`);
     return {
-      attributes: absent,
+      attributes: this.cleansUp ? async () => ({ clearFailures, close() {} }) as never : absent,
       fencer: absent,
-      controller: async () => ({ status, nodes: absent, close() {} }) as unknown as ControllerClient,
+      controller: async () => ({ status, nodes: absent, forget, close() {} }) as unknown as ControllerClient,
     };
   }
 

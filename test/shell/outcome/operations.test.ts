@@ -1,7 +1,9 @@
 import t from 'tap';
+import { parseXml } from '../../../cib/xml/parse.js';
 import { changeBy, Transaction } from '../../../lib/editing/transaction.js';
+import { pairs } from '../../harness/cib.js';
 import { clusterBench } from '../levels/cluster.js';
-import { deployed, shop } from './cluster.js';
+import { DUMMY, deployed, shop } from './cluster.js';
 
 t.test('move --clear leaves no constraint, and changes nothing if the resource would move back', async (t) => {
   const cluster = shop(t);
@@ -131,3 +133,43 @@ t.test('a trace restarts nothing unless it names such an operation, and then say
     t.match(await cluster.run(`crm --no-interrupt resource ${line}`), { status: 0 }, line);
   t.match(await cluster.run('crm resource trace db promote'), { status: 0, output: /this change restarts db/ });
 });
+
+t.test('move --clear expects the promotion scores to follow a primary that the move takes along', async (t) => {
+  const { cluster, load } = await deployed(t, [`primitive web ${DUMMY}`]);
+  for (const [node, score] of Object.entries({ n1: 10, n2: 5 })) {
+    const scores = pairs('instance_attributes', `status-${node}`, { 'master-db': score });
+    const state = `<node_state id="${node}"><transient_attributes id="${node}">${scores}</transient_attributes></node_state>`;
+    await cluster.call({ operation: 'modify', section: 'status', input: parseXml(state) });
+  }
+  await load('-F -w', [
+    'primitive db ocf:pacemaker:Stateful',
+    'clone dbs db meta promotable=true',
+    'colocation with-db inf: web dbs:Promoted',
+    'order db-first Mandatory: dbs:promote web:start',
+  ]);
+  t.ok(cluster.running.has('web@n1'));
+  const move = 'crm --dry-run resource move web n2 --clear';
+  t.match(await cluster.run(move), { status: 0, output: /Move +web from n1 to n2/ });
+  await cluster.run('crm -w configure location home web 100: n1');
+  t.match(await cluster.run(move), { status: 1, output: 'web would move back' });
+});
+
+for (const home of ['n1', 'n2'])
+  t.test(`the cleanup of a member that has failed everywhere leaves its group on ${home}`, async (t) => {
+    const { cluster } = await deployed(t, [
+      `primitive address ${DUMMY}`,
+      `primitive site ${DUMMY}`,
+      'group web address site',
+      'rsc_defaults resource-stickiness=1',
+    ]);
+    cluster.failing.add('start site');
+    await cluster.run('crm -w resource restart site');
+    await cluster.run(`crm -w resource move web ${home}`);
+    await cluster.run('crm -w resource clear web');
+    t.same([...cluster.running], [`address@${home}`]);
+    cluster.failing.clear();
+    cluster.actions.length = 0;
+    cluster.cleansUp = true;
+    t.match(await cluster.run('crm -w resource cleanup site'), { status: 0 });
+    t.same(cluster.actions, ['start site']);
+  });

@@ -1,6 +1,7 @@
 import { mayBeActive } from '../../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../../cib/cluster/model/node.js';
+import { primitivesIn, topResource } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { parseInterval } from '../../../../cib/time/interval.js';
@@ -24,6 +25,8 @@ export interface FailureFilter {
   readonly interval?: string | undefined;
 }
 
+export type Target = readonly [Resource, Node];
+
 /** Sends clean-up requests to the daemons, and reports their replies. */
 export class Cleaner {
   private readonly replies: Promise<unknown>[] = [];
@@ -36,8 +39,24 @@ export class Cleaner {
     private readonly remarks: Remark[],
   ) {}
 
-  /** Clean up a primitive on a node. With `failures`, its history is erased only if it has a matching failure. */
-  async cleanResource(resource: Resource, node: Node, failures?: FailureFilter, confirmsStop = false): Promise<void> {
+  /**
+   * Clean up primitives on nodes. With `failures`, a history is erased only if it has a matching failure. The DC reacts
+   * to each request, so the nodes on which their service runs come first: it would move to any that is usable earlier.
+   */
+  async cleanResources(targets: readonly Target[], failures?: FailureFilter, confirmsStop = false): Promise<void> {
+    const services = new Set(targets.map(([resource]) => topResource(resource)));
+    const hosts = new Set(primitivesIn([...services]).flatMap(({ activeNodes }) => activeNodes));
+    for (const [resource, node] of targets.toSorted(([, a], [, b]) => Number(hosts.has(b)) - Number(hosts.has(a))))
+      await this.cleanResource(resource, node, failures, confirmsStop);
+    for (const [resource, node] of targets) this.done(`Cleaned up ${resource.id} on ${node.name}`);
+  }
+
+  private async cleanResource(
+    resource: Resource,
+    node: Node,
+    failures: FailureFilter | undefined,
+    confirmsStop: boolean,
+  ): Promise<void> {
     await this.clearFailCounts(node.name, historyName(resource), failures);
     const key = `${historyName(resource)} ${node.name}`;
     const hasFailed =
@@ -45,7 +64,6 @@ export class Cleaner {
     if (!failures || hasFailed)
       this.eraseHistory(resource, node, hasFailed && confirmsStop && isUncertainOn(resource, node));
     this.cleaned.add(key);
-    this.done(`Cleaned up ${resource.id} on ${node.name}`);
   }
 
   /** Clear the matching failures of all resources on these nodes. */

@@ -13,7 +13,7 @@ import type { Daemons } from '../../../command/daemons.js';
 import type { State } from '../../locations/plan.js';
 import { type OperationEdits, OperationFailed, type Remark } from '../operation.js';
 import { checksOf, checksRemark } from './checks.js';
-import { Cleaner, type FailureFilter, type HistoryDaemons, isLost, keepsNodeOnline } from './cleaner.js';
+import { Cleaner, type FailureFilter, type HistoryDaemons, isLost, keepsNodeOnline, type Target } from './cleaner.js';
 import { routeTo, unreachable } from './route.js';
 import { cleanedStatus } from './status.js';
 
@@ -128,10 +128,11 @@ async function cleanEach(wanted: Cleanup, remarks: Remark[], cleaner: Cleaner | 
     const root = rootOf(resource, wanted);
     const targets = cleanupTargets(root, node, force);
     const end = targets.findIndex(([, place]) => !place.probesAllowed);
-    for (const [part, place] of end < 0 ? targets : targets.slice(0, end)) {
-      if (cleaner) await cleaner.cleanResource(part, place, failures, wanted.confirmsStop);
-      else skip(`Dry run: skipping clean-up of ${part.id} on ${place.name} due to CIB_file`);
-    }
+    const reached = end < 0 ? targets : targets.slice(0, end);
+    if (cleaner) await cleaner.cleanResources(reached, failures, wanted.confirmsStop);
+    else
+      for (const [part, place] of reached)
+        skip(`Dry run: skipping clean-up of ${part.id} on ${place.name} due to CIB_file`);
     const [part, place] = targets[end] ?? [];
     const checks = checksOf(root, node);
     const isReleased = cleaner && !failures && checks.lockedTo === node?.name;
@@ -165,7 +166,7 @@ async function delegate(
 }
 
 /** The pairs of primitive and node to clean up. */
-function cleanupTargets(resource: Resource, node: Node | undefined, force: boolean): (readonly [Resource, Node])[] {
+function cleanupTargets(resource: Resource, node: Node | undefined, force: boolean): Target[] {
   if (resource.children.length > 0) return resource.children.flatMap((child) => cleanupTargets(child, node, force));
   const nodes = node ? [node] : nodesFor(resource, force).filter(({ online }) => online);
   return nodes.map((each) => [resource, each] as const);
