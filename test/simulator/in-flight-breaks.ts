@@ -268,6 +268,12 @@ export const IN_FLIGHT_BREAKS: readonly Break[] = [
     whenCarried('for (const job of execution.jobs) job.synapse.isUnconditional = false;'),
   ),
   mutant(
+    'an abort cuts off the post-notifications',
+    'each start of an ordered clone is reported, although a slow action ends',
+    /misses a post-start notification/,
+    edit(EXECUTION, 'this.owed = new OwedNotifications(this.graph.synapses);', ''),
+  ),
+  mutant(
     'the end of a carried action starts no calculation',
     'an optional order waits for a long start',
     /start q two is forgotten/,

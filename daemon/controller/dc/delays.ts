@@ -1,6 +1,7 @@
 import type { DelayNotice } from '../../../cib/document/blocks.js';
+import { reportedBy } from '../transition/notifications.js';
 import type { RunningAction } from '../transition/running.js';
-import { operationOf, reportedBy } from './in-flight.js';
+import { operationOf } from './in-flight.js';
 
 /** A current wait of the DC. */
 export interface Delay

@@ -6,16 +6,13 @@ import type { Request } from '../../../cib/operations/request.js';
 import { Element } from '../../../cib/xml/element.js';
 import { recordPending } from '../operations/lost.js';
 import type { GraphAction } from '../transition/graph.js';
+import { reportedBy } from '../transition/notifications.js';
 
 /** The action's task, or else `probe`, `fencing` or `unfencing`. */
 export function operationOf({ kind, task, interval, parameters }: GraphAction): string {
   if (kind === 'fencing') return parameters['CRM_meta_stonith_action'] === 'on' ? 'unfencing' : 'fencing';
   return task === 'monitor' && interval === 0 ? 'probe' : task;
 }
-
-/** The task that a post-notification reports; undefined for any other action. */
-export const reportedBy = ({ parameters }: GraphAction): string | undefined =>
-  parameters['CRM_meta_notify_type'] === 'post' ? parameters['CRM_meta_notify_operation'] : undefined;
 
 export const fullNode = (name: string): Request => ({
   operation: 'create',

@@ -2,6 +2,7 @@ import { invariant } from '../../../lib/os/invariant.js';
 import { earliest } from '../../../lib/os/machine.js';
 import type { GraphAction, Synapse, TransitionGraph } from './graph.js';
 import { Interlock } from './interlock.js';
+import { OwedNotifications, type Progress } from './owed-notifications.js';
 import { ReadyQueue } from './ready-queue.js';
 import { isMigration, isOfConnection, nodesOf, type RunningAction, RunningActions } from './running.js';
 
@@ -37,7 +38,7 @@ type State = 'waiting' | 'running' | 'confirmed' | 'lost';
 
 interface Job {
   readonly index: number;
-  readonly synapse: Synapse;
+  synapse: Synapse;
   /** Names of the nodes whose action limits apply to this job. */
   readonly nodes: readonly string[];
   state: State;
@@ -60,7 +61,7 @@ function laneOf({ synapse: { action, isUnconditional, inputs }, nodes }: Job): s
 
 /**
  * A running transition: it decides which actions may begin, and receives their results. After an abort, begun actions
- * finish, and only pseudo-actions and unconditional notifications still begin.
+ * finish, and only pseudo-actions and post-notifications still begin.
  */
 export class TransitionExecution {
   abortReason: string | undefined;
@@ -85,6 +86,8 @@ export class TransitionExecution {
   private yieldingSince: number | undefined;
   /** Set while monitors wait although their nodes have free slots. */
   private holdsMonitorsUntil: number | undefined;
+  /** Set by the abort. */
+  private owed: OwedNotifications | undefined;
 
   constructor(
     public graph: TransitionGraph,
@@ -129,13 +132,48 @@ export class TransitionExecution {
     this.loadLimit = this.limits.total(this.graph.batchLimit);
     for (;;) {
       const job = this.ready.take((next) => this.mayBegin(next) && !this.yields(next, now)) ?? this.takeMonitor(now);
-      if (!job) break;
-      if (job.state !== 'waiting') continue;
+      if (!job && !this.queueOwed()) break;
+      if (job?.state !== 'waiting') continue;
       this.begin(job, now);
       begun.push(job.synapse.action);
     }
     this.isComplete = begun.length === 0 && this.pending === 0 && !this.ready.hasNext(this.isWanted);
     return begun;
+  }
+
+  /** @returns whether a post-notification that the abort has cut off is now ready */
+  private queueOwed(): boolean {
+    if (!this.owed || this.owed.isEmpty) return false;
+    const abandoned = this.abandoned;
+    const due = this.owed.take((id): Progress => {
+      const job = this.byId.get(id);
+      if (!job || job.hasFailed) return 'failed';
+      if (job.state === 'confirmed') return 'succeeded';
+      if (abandoned.has(job)) return 'abandoned';
+      return job.missing === 0 ? 'running' : 'waiting';
+    });
+    for (const action of due) {
+      const job = this.byId.get(action.id) as Job;
+      job.synapse = { ...job.synapse, action };
+      job.missing = 0;
+      this.ready.add(laneOf(job), job);
+      // The clone's action is still incomplete, so nothing may follow.
+      this.dependents.delete(action.id);
+    }
+    return due.length > 0;
+  }
+
+  /** The jobs that cannot begin any more. */
+  private get abandoned(): Set<Job> {
+    const isBlocked = ({ isUnconditional, inputs }: Synapse): boolean =>
+      !isUnconditional && inputs.some((id) => this.byId.get(id)?.hasFailed);
+    const jobs = new Set(
+      this.jobs.filter((job) => job.state === 'waiting' && (!this.isWanted(job) || isBlocked(job.synapse))),
+    );
+    for (const { synapse } of jobs)
+      for (const next of this.dependents.get(synapse.action.id) ?? [])
+        if (next.missing > 0 && next.state === 'waiting') jobs.add(next);
+    return jobs;
   }
 
   private readonly isWanted = ({ synapse: { action, isUnconditional } }: Job): boolean =>
@@ -225,7 +263,7 @@ export class TransitionExecution {
     job.running = undefined;
     this.ended++;
     for (const next of this.dependents.get(action.id) ?? []) {
-      if (next.state !== 'waiting' || (!succeeded && !next.synapse.isUnconditional)) continue;
+      if (next.state !== 'waiting' || next.missing === 0 || (!succeeded && !next.synapse.isUnconditional)) continue;
       next.missing--;
       if (next.missing === 0) this.ready.add(laneOf(next), next);
     }
@@ -275,6 +313,7 @@ export class TransitionExecution {
   abort(reason: string): boolean {
     if (this.isComplete || this.abortReason !== undefined) return false;
     this.abortReason = reason;
+    this.owed = new OwedNotifications(this.graph.synapses);
     this.holdsMonitorsUntil = undefined;
     return true;
   }
@@ -386,6 +425,7 @@ export class TransitionExecution {
     invariant(this.isComplete, 'only a complete transition is released');
     this.graph = { ...this.graph, synapses: [], holdings: [], destinations: undefined };
     this.interlock = new Interlock([]);
+    this.owed = undefined;
     this.jobs.length = 0;
     this.byId.clear();
     this.dependents.clear();

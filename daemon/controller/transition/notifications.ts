@@ -1,7 +1,12 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import type { GraphAction } from './graph.js';
 
-const nameOf = ({ resource }: GraphAction): string => withoutInstance(resource?.id ?? '');
+/** The task that a post-notification reports; undefined for any other action. */
+export const reportedBy = ({ parameters }: GraphAction): string | undefined =>
+  parameters['CRM_meta_notify_type'] === 'post' ? parameters['CRM_meta_notify_operation'] : undefined;
+
+/** The id of an action's resource, without its instance number. */
+export const nameOf = ({ resource }: GraphAction): string => withoutInstance(resource?.id ?? '');
 
 /** The recipient, and the occasion. */
 const subjectOf = ({ node, resource, parameters }: GraphAction): string =>

@@ -8,6 +8,27 @@ const split = (text = ''): string[] => text.split(' ').filter(Boolean);
 /** An empty list is a single space. */
 const join = (names: readonly string[]): string => names.join(' ') || ' ';
 
+/** An entry of a notification's list. */
+export interface Instance {
+  readonly id: string;
+  /** The node's name. */
+  readonly node: string;
+}
+
+export function instancesIn({ parameters }: GraphAction, list: string): Instance[] {
+  const nodes = split(parameters[variable(list, 'uname')]);
+  return split(parameters[variable(list, 'resource')]).map((id, at) => ({ id, node: nodes[at] ?? '' }));
+}
+
+/** A notification with only some entries of one list. */
+export function limitedTo(action: GraphAction, list: string, isKept: (instance: Instance) => boolean): GraphAction {
+  const kept = instancesIn(action, list).filter(isKept);
+  const parameters = { ...action.parameters };
+  parameters[variable(list, 'resource')] = join(kept.map(({ id }) => id));
+  parameters[variable(list, 'uname')] = join(kept.map(({ node }) => node));
+  return { ...action, parameters };
+}
+
 /**
  * A notification without the instances on nodes that have gone down since it was planned. A node in its own list of
  * stops stays, as in Pacemaker: agents subtract that list.

@@ -17,6 +17,7 @@ import { changesPrimitive, Flow } from './flow.js';
 import { forcedActions } from './forced.js';
 import { dependenciesOnLostRole } from './lost-roles.js';
 import { recordOwedRestarts } from './owed-restarts.js';
+import { partialReports, relist } from './partial-reports.js';
 import { isMarker, isWithin, type Reach, reachAfter } from './reach.js';
 import { colocatedOn, tiedTo, type WholeGraph } from './ties.js';
 import { boundInterruptions, necessaryInterruptions, recoveryActions, shutdownDeadline } from './urgency.js';
@@ -40,7 +41,10 @@ export function withoutWaiting(cluster: Cluster, graph: Graph): Remainder {
     flow,
     others.map(({ action }) => action),
   );
-  const waiting = waitingActions({ cluster, flow, urgent: recoveryActions(others, forced), forced }, operations);
+  const whole = { cluster, flow, urgent: recoveryActions(others, forced), forced };
+  const waiting = waitingActions(whole, operations);
+  const reports = partialReports(whole, operations, waiting);
+  for (const action of reports) waiting.delete(action);
   const stranded = [...new Set([...necessaryInterruptions(others), ...forced])]
     .filter((action) => action.task === 'migrate_to' && waiting.has(action) && !busy.has(action.resource))
     .map(({ resource }) => resource as Resource);
@@ -48,6 +52,7 @@ export function withoutWaiting(cluster: Cluster, graph: Graph): Remainder {
     action.runnable = false;
     action.inGraph = false;
   }
+  for (const action of reports) relist(action);
   recordOwedRestarts(waiting.keys());
   markChanges(cluster, waiting);
   for (const node of cluster.nodes) if (node.shutdown) recheckBy(cluster, shutdownDeadline(cluster, node));

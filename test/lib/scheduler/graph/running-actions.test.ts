@@ -296,6 +296,26 @@ t.test("a shutdown's deadline and a lost ticket override notify", async (t) => {
   t.same(stops, ['do_shutdown n2', 'stop dlm n2', 'stop fs n2'], 'the base stops too');
 });
 
+t.test('a stop or demotion that goes ahead keeps its post-notifications, which omit those that wait', async (t) => {
+  const reports = (task: string, small: Small, states: Readonly<Record<string, string>>): string[] =>
+    (plan(small, states).graph?.synapses ?? [])
+      .map(({ action }) => action)
+      .filter(
+        ({ pseudo, meta }) => !pseudo && meta.get('notify_type') === 'post' && meta.get('notify_operation') === task,
+      )
+      .map(({ node, notifyMeta }) => `${node?.name} hears of ${notifyMeta.get(`notify_${task}_uname`)}`);
+  const resources = clone('a', { notify: 'true' });
+  const running = everywhere('a');
+  const probing = { ...running, 'a n1': 'failed', 'a n3': 'probing' };
+  t.same(reports('stop', { resources }, probing), ['n2 hears of n1'], 'during a probe');
+  const overdue = { resources, ...shutDown('n1', 700) };
+  t.same(reports('stop', overdue, { ...running, 'a n3': 'stopping' }), ['n2 hears of n1'], 'during a slow stop');
+  t.same(reports('stop', { resources }, { ...running, 'a n3': 'stopping' }), [], 'no stop goes ahead');
+  const primaries = { ...overdue, resources: clone('a', { notify: 'true', promotable: 'true', 'promoted-max': 2 }) };
+  const demoting = { 'a n1': 'promoted', 'a n2': 'started', 'a n3': 'demoting' };
+  t.same(reports('demote', primaries, demoting).sort(), ['n1 hears of n1', 'n2 hears of n1'], 'during a slow demotion');
+});
+
 t.test('a database does not wait for its client, which restarts afterwards', async (t) => {
   const small = { resources: dummy('db') + dummy('app'), constraints: order('db', 'app') + prefer('db', 'n2') };
   const first = plan(small, { 'app n3': 'starting' });
