@@ -69,4 +69,4 @@ if (process.stdin.isTTY && process.stdout.isTTY) {
   crm(['status']);
   console.log('No terminal, so no shell was started: run `npm start` in a terminal.');
 }
-crm(['lab', 'down'], { stdio: ['ignore', 'ignore', 'inherit'] });
+if (existsSync(at('.lab', 'lab.json'))) crm(['lab', 'down'], { stdio: ['ignore', 'ignore', 'inherit'] });
