@@ -48,6 +48,9 @@ const NEVER = Number.POSITIVE_INFINITY;
 const isMigration = ({ onset, end }: Outage): boolean =>
   onset.kind === 'action' && onset.action === 'migrate_to' && end?.action === 'migrate_from';
 
+const isOneTransition = (onset: Outage['onset'], end: Outage['end']): boolean =>
+  onset.kind === 'action' && isScheduledStop(onset) && onset.transition === end?.transition;
+
 /** Agents and users write free text, which may quote a secret. */
 function maskedFact(fact: Fact, mask: TextMask): Fact {
   if (fact.kind === 'action' && fact.reason) return { ...fact, reason: mask(fact.reason) };
@@ -319,15 +322,15 @@ export class Analysis {
 
   /**
    * Whether the resource may have run on a node whose log is missing. Scheduler inputs normally show that node's
-   * operations, but the inputs that it saved as DC are missing too.
+   * operations, but they can be missing too, as are those that it saved as DC.
    */
   private mayHaveRunUnseen({ onset, start }: Outage, end: Operation): boolean {
-    const { unobservedNodes, facts } = this.evidence;
-    if (unobservedNodes.length === 0 || onset.kind !== 'action') return false;
+    const { unreadUntil = 0, facts } = this.evidence;
+    const others = this.unseenHosts(onset);
+    if (others.length > 0 && start < unreadUntil && !isOneTransition(onset, end)) return true;
+    if (others.length === 0 || onset.kind !== 'action') return false;
     if (onset.coordinator !== undefined && onset.coordinator === end.coordinator) return false;
-    return ofKind(facts, 'lost').some(
-      ({ target, at }) => unobservedNodes.includes(target) && start < at && at < end.at,
-    );
+    return ofKind(facts, 'lost').some(({ target, at }) => others.includes(target) && start < at && at < end.at);
   }
 
   /** The failures during the recovery. */
@@ -401,14 +404,18 @@ export class Analysis {
     return [...(await this.fencingOf(outage)), ...operations];
   }
 
-  private timingGaps({ resource, onset, end }: Outage): string[] {
-    const isOneTransition = onset.kind === 'action' && isScheduledStop(onset) && onset.transition === end?.transition;
-    const unseen = this.evidence.unobservedNodes.filter(
+  /** The nodes without a log on which the resource can have run after the onset of its outage. */
+  private unseenHosts(onset: Outage['onset']): string[] {
+    return this.evidence.unobservedNodes.filter(
       (node) => onset.kind === 'action' || onset.kind === 'started' || node !== onset.target,
     );
+  }
+
+  private timingGaps({ resource, onset, end }: Outage): string[] {
+    const unseen = this.unseenHosts(onset);
     return [
       ...(onset.isCoarse || end?.isCoarse ? ['Times come from the CIB, and can be off by a second'] : []),
-      ...(unseen.length > 0 && !isOneTransition
+      ...(unseen.length > 0 && !isOneTransition(onset, end)
         ? [`Without the log of ${unseen.join(', ')}, it is unknown whether ${resource} ran there meanwhile`]
         : []),
     ];

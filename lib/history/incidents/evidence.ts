@@ -23,6 +23,8 @@ export interface Evidence {
   readonly nodesWithoutLog: readonly string[];
   /** The nodes without a log whose operations are not in other nodes' logs either. */
   readonly unobservedNodes: readonly string[];
+  /** The time of the last transition whose input has not supplied the operations of those nodes. */
+  readonly unreadUntil?: number | undefined;
   /** The longest time that the membership timeouts allow from a node's failure to its detection. */
   readonly detectionMs: number | undefined;
   /** The resource whose failure takes a remote or guest node down, by node. */

@@ -56,7 +56,12 @@ export async function readEvidence(report: Report, fetchInputs?: FetchInputs): P
   const historyOf = (input: Input | undefined): Operation[] =>
     input ? recordedOperations(input.cib, (node) => lost.has(node)) : [];
   const histories = [historyOf(first)];
-  for (const transition of recent) histories.push(endedBefore(transition, historyOf(await inputs.of(transition))));
+  let unreadUntil = transitions.at(-MAX_HISTORIES - 1)?.at;
+  for (const transition of recent) {
+    const input = await inputs.of(transition);
+    if (!input) unreadUntil = transition.at;
+    histories.push(endedBefore(transition, historyOf(input)));
+  }
   const names = new Map(clusters.flatMap((cluster) => cluster?.nodes.map(({ id, name }) => [id, name] as const) ?? []));
   const named = observed.flatMap((operation): Operation[] => {
     const node = names.get(operation.node) ?? '';
@@ -75,6 +80,7 @@ export async function readEvidence(report: Report, fetchInputs?: FetchInputs): P
     inputs,
     nodesWithoutLog,
     unobservedNodes,
+    unreadUntil,
     detectionMs: readDetectionMs(report),
     hosts,
     present,

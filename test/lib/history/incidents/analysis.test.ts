@@ -323,6 +323,18 @@ const LISTS: readonly (readonly [name: string, facts: readonly Fact[], list: str
     'cause unknown; web down up to 51.0s restarted on a',
     { nodesWithoutLog: ['b'], unobservedNodes: ['b'] },
   ],
+  ...[
+    [60, 'up to 51.0s'],
+    [5, '51.0s'],
+  ].map(([second, downtime]): (typeof LISTS)[number] => [
+    `a node has no log, and the scheduler inputs are missing up to second ${second}`,
+    [
+      operation(10, 'a', 'stop', 'web', { coordinator: 'first', transition: 1 }),
+      operation(60, 'a', 'start', 'web', { coordinator: 'first', transition: 3 }),
+    ],
+    `cause unknown; web down ${downtime} restarted on a`,
+    { nodesWithoutLog: ['b'], unobservedNodes: ['b'], unreadUntil: 1000 * Number(second) },
+  ]),
   ['a deleted resource', [lost(10, 'b', 'a')], 'a was lost; web deleted stopped on a', { present: new Map() }],
 ];
 
