@@ -189,10 +189,12 @@ export class SteppedCluster {
     const status = async () => ({
       state: this.controllerState ?? (this.inFlight.length > 0 ? 'S_TRANSITION_ENGINE' : 'S_IDLE'),
     });
-    const erase = (node: string, path: string) =>
-      this.call({ operation: 'delete', xpath: `//node_state[@uname='${node}']//${path}`, options: { multiple: true } });
+    const erase = (node: string | undefined, path: string) => {
+      const xpath = `//node_state${node ? `[@uname='${node}']` : ''}//${path}`;
+      return this.call({ operation: 'delete', xpath, options: { multiple: true } });
+    };
     const forget = (id: string, { node }: { node: string }) => erase(node, `lrm_resource[@id='${id}']`);
-    const clearFailures = ({ node, resource }: { node: string; resource: string }) =>
+    const clearFailures = ({ node, resource }: { node?: string; resource: string }) =>
       erase(node, `nvpair[contains(@name, '-${resource}#')]`);
     return {
       attributes: this.cleansUp ? async () => ({ clearFailures, close() {} }) as never : absent,

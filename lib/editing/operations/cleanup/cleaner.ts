@@ -1,7 +1,6 @@
 import { mayBeActive } from '../../../../cib/cluster/history/operation.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../../cib/cluster/model/node.js';
-import { primitivesIn, topResource } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { parseInterval } from '../../../../cib/time/interval.js';
@@ -41,29 +40,25 @@ export class Cleaner {
 
   /**
    * Clean up primitives on nodes. With `failures`, a history is erased only if it has a matching failure. The DC reacts
-   * to each request, so the nodes on which their service runs come first: it would move to any that is usable earlier.
+   * to each request, so one clears a fail count everywhere: a service would move to any node that is usable earlier.
    */
-  async cleanResources(targets: readonly Target[], failures?: FailureFilter, confirmsStop = false): Promise<void> {
-    const services = new Set(targets.map(([resource]) => topResource(resource)));
-    const hosts = new Set(primitivesIn([...services]).flatMap(({ activeNodes }) => activeNodes));
-    for (const [resource, node] of targets.toSorted(([, a], [, b]) => Number(hosts.has(b)) - Number(hosts.has(a))))
-      await this.cleanResource(resource, node, failures, confirmsStop);
-    for (const [resource, node] of targets) this.done(`Cleaned up ${resource.id} on ${node.name}`);
-  }
-
-  private async cleanResource(
-    resource: Resource,
-    node: Node,
-    failures: FailureFilter | undefined,
-    confirmsStop: boolean,
+  async cleanResources(
+    targets: readonly Target[],
+    only: Node | undefined,
+    failures?: FailureFilter,
+    confirmsStop = false,
   ): Promise<void> {
-    await this.clearFailCounts(node.name, historyName(resource), failures);
-    const key = `${historyName(resource)} ${node.name}`;
-    const hasFailed =
-      failures && !this.cleaned.has(key) && failuresOn(this.cluster, node, failures, resource).length > 0;
-    if (!failures || hasFailed)
-      this.eraseHistory(resource, node, hasFailed && confirmsStop && isUncertainOn(resource, node));
-    this.cleaned.add(key);
+    for (const name of new Set(targets.map(([resource]) => historyName(resource))))
+      await this.clearFailCounts(only?.name, name, failures);
+    for (const [resource, node] of targets) {
+      const key = `${historyName(resource)} ${node.name}`;
+      const hasFailed =
+        failures && !this.cleaned.has(key) && failuresOn(this.cluster, node, failures, resource).length > 0;
+      if (!failures || hasFailed)
+        this.eraseHistory(resource, node, hasFailed && confirmsStop && isUncertainOn(resource, node));
+      this.cleaned.add(key);
+      this.done(`Cleaned up ${resource.id} on ${node.name}`);
+    }
   }
 
   /** Clear the matching failures of all resources on these nodes. */

@@ -129,7 +129,7 @@ async function cleanEach(wanted: Cleanup, remarks: Remark[], cleaner: Cleaner | 
     const targets = cleanupTargets(root, node, force);
     const end = targets.findIndex(([, place]) => !place.probesAllowed);
     const reached = end < 0 ? targets : targets.slice(0, end);
-    if (cleaner) await cleaner.cleanResources(reached, failures, wanted.confirmsStop);
+    if (cleaner) await cleaner.cleanResources(reached, node, failures, wanted.confirmsStop);
     else
       for (const [part, place] of reached)
         skip(`Dry run: skipping clean-up of ${part.id} on ${place.name} due to CIB_file`);
