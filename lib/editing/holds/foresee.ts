@@ -4,7 +4,7 @@ import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import type { AgentModel } from '../../prediction/engine/agent-model.js';
-import { reactionTo } from '../../prediction/engine/change.js';
+import { endsReaction, reactionTo, wholeTransition } from '../../prediction/engine/change.js';
 import { schedule } from '../../scheduler/schedule.js';
 import { SimulatedCluster } from '../../simulation/simulated-cluster.js';
 import { simulateTransition } from '../../simulation/transition.js';
@@ -31,7 +31,8 @@ export async function foresee(
     : cib.clone();
   const { root } = await upgradeConfigured(played);
   const scheduled = installed ? undefined : schedule(root, options);
-  if (scheduled && agents) {
+  // An abort would leave such a transition half done.
+  if (scheduled && agents && !endsReaction(wholeTransition(scheduled))) {
     const status = reactionTo(scheduled, { agents }).status();
     return { cib: withStatus(cib, status), cluster: unpack(withStatus(root, status), options) };
   }

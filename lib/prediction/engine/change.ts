@@ -71,6 +71,10 @@ const losesNode = ({ changes }: Cluster): boolean =>
 const reconnects = ({ task, primitive }: Step): boolean =>
   task === 'start' && primitive.isRemoteConnection && primitive.activeNodes.length > 0 && !bundleOf(primitive);
 
+/** No later transition is played. What follows the loss of a node depends on the votes, and on when the node returns. */
+export const endsReaction = ({ cluster, operations }: Transition): boolean =>
+  losesNode(cluster) || operations.some(reconnects);
+
 const isActivating = ({ pendingAction }: Resource): boolean => pendingAction === 'start' || pendingAction === 'promote';
 
 const mayChangeScore = ({ action, task, primitive, node }: Step, { keepsScores }: AgentModel): boolean =>
@@ -123,9 +127,7 @@ export function reactionTo(first: Cluster, options: ReactionOptions): Reaction {
     const hasAwaited = awaited.size > 0;
     const mayAbort =
       hasAwaited || whole.operations.some((each) => abortsTransition(each) || mayChangeScore(each, agents));
-    // What follows the loss of a node depends on the votes, and on when the node returns.
-    const isLast =
-      isSingle || losesNode(cluster) || (stallOf(cluster) && !options.held) || whole.operations.some(reconnects);
+    const isLast = isSingle || endsReaction(whole) || (stallOf(cluster) && !options.held);
     const findsStray =
       strays.length > 0 &&
       whole.operations.some((each) => strayProbedBy(world(), { ...each, intervalMs: each.action.intervalMs }));

@@ -2,6 +2,7 @@ import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { changeBy, Transaction } from '../../../lib/editing/transaction.js';
 import { pairs } from '../../harness/cib.js';
+import { NODES } from '../../harness/stepped-cluster.js';
 import { clusterBench } from '../levels/cluster.js';
 import { DUMMY, deployed, shop } from './cluster.js';
 
@@ -134,13 +135,17 @@ t.test('a trace restarts nothing unless it names such an operation, and then say
   t.match(await cluster.run('crm resource trace db promote'), { status: 0, output: /this change restarts db/ });
 });
 
+function scoreOn(node: string, score: number) {
+  const scores = pairs('instance_attributes', `status-${node}`, { 'master-db': score });
+  return parseXml(
+    `<node_state id="${node}"><transient_attributes id="${node}">${scores}</transient_attributes></node_state>`,
+  );
+}
+
 t.test('move --clear expects the promotion scores to follow a primary that the move takes along', async (t) => {
   const { cluster, load } = await deployed(t, [`primitive web ${DUMMY}`]);
-  for (const [node, score] of Object.entries({ n1: 10, n2: 5 })) {
-    const scores = pairs('instance_attributes', `status-${node}`, { 'master-db': score });
-    const state = `<node_state id="${node}"><transient_attributes id="${node}">${scores}</transient_attributes></node_state>`;
-    await cluster.call({ operation: 'modify', section: 'status', input: parseXml(state) });
-  }
+  for (const [node, score] of Object.entries({ n1: 10, n2: 5 }))
+    await cluster.call({ operation: 'modify', section: 'status', input: scoreOn(node, score) });
   await load('-F -w', [
     'primitive db ocf:pacemaker:Stateful',
     'clone dbs db meta promotable=true',
@@ -154,18 +159,41 @@ t.test('move --clear expects the promotion scores to follow a primary that the m
   t.match(await cluster.run(move), { status: 1, output: 'web would move back' });
 });
 
-for (const home of ['n1', 'n2'])
-  t.test(`the cleanup of a member that has failed everywhere leaves its group on ${home}`, async (t) => {
+t.test('move --clear moves a guest with an instance of a promotable clone', async (t) => {
+  const { cluster, load } = await deployed(t, [
+    `primitive vm ${DUMMY} meta remote-node=guest`,
+    'location home vm 10: n1',
+    'rsc_defaults resource-stickiness=100',
+  ]);
+  const input = scoreOn('guest', 10).set('uname', 'guest').set('remote_node', 'true');
+  await cluster.call({ operation: 'create', section: 'status', input });
+  await load('-F -w', [
+    'primitive db ocf:pacemaker:Stateful',
+    'clone dbs db meta promotable=true clone-max=1',
+    'location inside dbs 1000: guest',
+  ]);
+  t.same([...cluster.running].sort(), ['db@guest', 'guest@n1', 'vm@n1']);
+  t.match(await cluster.run('crm --dry-run resource move vm n2 --clear'), {
+    status: 0,
+    output: /Move +vm from n1 to n2/,
+  });
+});
+
+const GROUP = 'group web address site';
+const COLOCATION = 'colocation web inf: site address';
+
+for (const [tie, home] of [GROUP, COLOCATION].flatMap((tie) => NODES.map((home) => [tie, home] as const)))
+  t.test(`the cleanup of a resource that has failed everywhere leaves its address on ${home}: ${tie}`, async (t) => {
     const { cluster } = await deployed(t, [
       `primitive address ${DUMMY}`,
       `primitive site ${DUMMY}`,
-      'group web address site',
+      tie,
       'rsc_defaults resource-stickiness=1',
     ]);
     cluster.failing.add('start site');
     await cluster.run('crm -w resource restart site');
-    await cluster.run(`crm -w resource move web ${home}`);
-    await cluster.run('crm -w resource clear web');
+    await cluster.run(`crm -w resource move address ${home}`);
+    await cluster.run('crm -w resource clear address');
     t.same([...cluster.running], [`address@${home}`]);
     cluster.failing.clear();
     cluster.actions.length = 0;
