@@ -59,10 +59,13 @@ export async function checkMove(move: MoveAndClear, state: State): Promise<Check
   const others = strict ? await othersAffected(move, state, cib) : [];
   if (others.length > 0) throw new MoveRefused('affects-others', others);
   const isReached = (cluster: Cluster): boolean => missedGoal(cluster, goal) === undefined;
-  const hasMoved = (cluster: Cluster): boolean => isReached(cluster) && busyAmong(cluster, [id]).length === 0;
   const target = { goal, node: node ?? relocated[0]?.ban?.node };
   const clear = async (moved: State): Promise<Element | undefined> => (await clearedCib(move, target, moved))?.cib;
-  return { base: state.cib, cib, hasMoved, ...target, ...(await checkPlacing(move, state.cib, cib, isReached, clear)) };
+  const { lostIn } = await checkPlacing(move, state.cib, cib, isReached, clear);
+  // A primary that the move restarts looks lost until its agent has set a promotion score again.
+  const hasMoved = (cluster: Cluster): boolean =>
+    isReached(cluster) && busyAmong(cluster, [id]).length === 0 && lostIn(cluster).length === 0;
+  return { base: state.cib, cib, hasMoved, lostIn, ...target };
 }
 
 export interface Placing {

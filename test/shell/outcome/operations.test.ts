@@ -179,6 +179,25 @@ t.test('move --clear moves a guest with an instance of a promotable clone', asyn
   });
 });
 
+for (const line of ['crm resource move disk n2 --clear', 'pcs resource move disk n2'])
+  t.test(`${line} waits for a primary that it restarts, and that has no score meanwhile`, async (t) => {
+    const { cluster, load } = await deployed(t, [`primitive disk ${DUMMY} meta resource-stickiness=100`]);
+    const setScore = (score: number) =>
+      cluster.call({ operation: 'modify', section: 'status', input: scoreOn('n1', score) });
+    await setScore(10);
+    await load('-F -w', [
+      'primitive db ocf:pacemaker:Stateful',
+      'clone dbs db meta promotable=true',
+      'order disk-first Mandatory: disk dbs',
+    ]);
+    cluster.actions.length = 0;
+    cluster.seconds.set('start db', 30);
+    const step = async () =>
+      void (await setScore(cluster.actions.includes('stop db') && !cluster.actions.includes('start db') ? -1 : 10));
+    t.match(await cluster.run(line, { step }), { status: 0 });
+    t.ok(cluster.running.has('disk@n2') && cluster.actions.includes('stop db'));
+  });
+
 const GROUP = 'group web address site';
 const COLOCATION = 'colocation web inf: site address';
 
