@@ -6,6 +6,7 @@ import { HORIZON_SECONDS } from '../../../cib/rules/changes.js';
 import { tryInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
+import { endsReaction } from '../../prediction/engine/change.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import { type Course, courseOf, effectsOfCourse, rescheduled } from './course.js';
 import { type Effect, EXPIRY_SETTINGS, RECHECK, type TimedImpact } from './impact.js';
@@ -42,9 +43,10 @@ function recheckTime({ commit: { after }, net }: Course): number | undefined {
   return net.size > 0 && interval > 0 ? Math.floor((after.run.now + interval) / 1000) : undefined;
 }
 
-/** The state after it is not known: it fences a node, stalls, or may lack resources that ACLs hide. */
+/** The state after it is not known: it fences a node, restarts a remote connection, stalls, or may lack resources that ACLs hide. */
 const isOpenEnded = ({ commit, transitions }: Course): boolean =>
   commit.isSingle === true ||
+  transitions.some(endsReaction) ||
   transitions.some(({ cluster }) => stallOf(cluster) || cluster.changes.some(({ kind }) => kind === 'node'));
 
 /** The scheduler's runs at the given times, and at up to `limit` that it asks for itself. */

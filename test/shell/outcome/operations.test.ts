@@ -159,7 +159,7 @@ t.test('move --clear expects the promotion scores to follow a primary that the m
   t.match(await cluster.run(move), { status: 1, output: 'web would move back' });
 });
 
-t.test('move --clear moves a guest with an instance of a promotable clone', async (t) => {
+t.test('a promotion score in a guest does not cut short the prediction of its move', async (t) => {
   const { cluster, load } = await deployed(t, [
     `primitive vm ${DUMMY} meta remote-node=guest`,
     'location home vm 10: n1',
@@ -177,6 +177,9 @@ t.test('move --clear moves a guest with an instance of a promotable clone', asyn
     status: 0,
     output: /Move +vm from n1 to n2/,
   });
+  const standby = await cluster.run('crm --dry-run node standby n1');
+  t.match(standby, { status: 0, output: /Move +vm from n1 to n2/ });
+  t.notMatch(standby.output, 'next scheduler run', 'the plan leaves nothing for later');
 });
 
 for (const line of ['crm resource move disk n2 --clear', 'pcs resource move disk n2'])
