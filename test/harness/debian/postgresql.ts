@@ -33,14 +33,20 @@ export const postgresqlWriter = (paddingBytes = 0): DatabaseWriter =>
 export const psql = (sql: string): string => `cd /; runuser -u postgres -- psql -XAtc "${sql}"`;
 
 /**
- * Waits until the cluster is idle, both standbys stream, and could be promoted.
+ * Waits until the cluster is idle, all standbys stream, and could be promoted.
  * @returns the primary's host
  */
 export async function waitForReplication(hosts: DebianHosts): Promise<string> {
   await waitForNodes(hosts);
-  await hosts.until('node1', 'crm_resource --wait; crm_mon -1A', /vip\s[^\n]*Started(?:.*master-pgsqld\s+: \d{3}){3}/s);
+  const { length } = hosts.names;
+  const scores = new RegExp(`vip\\s[^\\n]*Started(?:.*master-pgsqld\\s+: \\d{3}){${length}}`, 's');
+  await hosts.until('node1', 'crm_resource --wait; crm_mon -1A', scores);
   const primary = await activeHost(hosts);
-  await hosts.until(primary, psql("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"), /^2$/m);
+  await hosts.until(
+    primary,
+    psql("SELECT count(*) FROM pg_stat_replication WHERE sync_state = 'quorum'"),
+    new RegExp(`^${length - 1}$`, 'm'),
+  );
   return primary;
 }
 
