@@ -56,7 +56,8 @@ async function losePrimary(t: Test, hosts: DebianHosts): Promise<void> {
 const STAGES: Record<string, Stage> = {
   async 'the previous release runs the recipe, with a secret'(t, hosts) {
     await setUpPostgresql(hosts, buildPackage('deb', previousBuild()));
-    await hosts.run('node1', `crm resource secret pgsqld set password ${SECRET}`);
+    await hosts.run('node1', 'cibsecret stash pgsqld password; crm_resource --wait');
+    await hosts.run('node1', `cibsecret set pgsqld password ${SECRET}`);
     await waitForReplication(hosts);
     await writer.start();
     await assertNoLostRows(t, writer);
