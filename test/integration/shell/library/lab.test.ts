@@ -72,6 +72,8 @@ t.test('an aborted deletion lets the resource start again', async (t) => {
 });
 
 t.test('an aborted deletion that cannot let the resource start again says so', async (t) => {
+  // The gate must be opened by this deletion's stop.
+  await sh('crm_resource --wait');
   const output = await program(`const aborting = new AbortController();
     const sockets = [];
     (await import('node:diagnostics_channel')).subscribe('net.client.socket', ({ socket }) => sockets.push(socket));
