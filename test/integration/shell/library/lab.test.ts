@@ -72,18 +72,23 @@ t.test('an aborted deletion lets the resource start again', async (t) => {
 });
 
 t.test('an aborted deletion that cannot let the resource start again says so', async (t) => {
-  // The gate must be opened by this deletion's stop.
-  await sh('crm_resource --wait');
+  // If the connection ends before the hold is acknowledged, the release makes a new one.
   const output = await program(`const aborting = new AbortController();
     const sockets = [];
-    (await import('node:diagnostics_channel')).subscribe('net.client.socket', ({ socket }) => sockets.push(socket));
+    let isCut = false;
+    (await import('node:diagnostics_channel')).subscribe('net.client.socket', ({ socket }) => {
+      sockets.push(socket);
+      if (isCut) process.nextTick(() => socket.destroy(Object.assign(new Error('refused'), { code: 'ECONNREFUSED' })));
+    });
     const own = await (await open()).transaction();
     await own.delete('web');
     const committing = own.commit({ signal: aborting.signal }).catch((error) => error);
     const stopping = await fs.open('${gate}', 'w');
     aborting.abort();
+    isCut = true;
     for (const socket of sockets) socket.destroy();
     const { code, changed, message, cause } = await committing;
+    isCut = false;
     console.log(code, changed, cause?.name, message);
     await stopping.close();
     await cluster.run(['resource', 'start', 'web'], { follow: true });`);
