@@ -327,8 +327,9 @@ export class Analysis {
   private mayHaveRunUnseen({ onset, start }: Outage, end: Operation): boolean {
     const { unreadUntil = 0, facts } = this.evidence;
     const others = this.unseenHosts(onset);
-    if (others.length > 0 && start < unreadUntil && !isOneTransition(onset, end)) return true;
-    if (others.length === 0 || onset.kind !== 'action') return false;
+    if (others.length === 0) return false;
+    if (start < unreadUntil && !isOneTransition(onset, end)) return true;
+    if (onset.kind !== 'action') return false;
     if (onset.coordinator !== undefined && onset.coordinator === end.coordinator) return false;
     return ofKind(facts, 'lost').some(({ target, at }) => others.includes(target) && start < at && at < end.at);
   }

@@ -29,8 +29,6 @@ export type Target = readonly [Resource, Node];
 /** Sends clean-up requests to the daemons, and reports their replies. */
 export class Cleaner {
   private readonly replies: Promise<unknown>[] = [];
-  /** Each instance of an anonymous clone would erase the same history again. */
-  private readonly cleaned = new Set<string>();
 
   constructor(
     private readonly daemons: HistoryDaemons,
@@ -50,13 +48,14 @@ export class Cleaner {
   ): Promise<void> {
     for (const name of new Set(targets.map(([resource]) => historyName(resource))))
       await this.clearFailCounts(only?.name, name, failures);
+    // Each instance of an anonymous clone would erase the same history again.
+    const cleaned = new Set<string>();
     for (const [resource, node] of targets) {
       const key = `${historyName(resource)} ${node.name}`;
-      const hasFailed =
-        failures && !this.cleaned.has(key) && failuresOn(this.cluster, node, failures, resource).length > 0;
+      const hasFailed = failures && !cleaned.has(key) && failuresOn(this.cluster, node, failures, resource).length > 0;
       if (!failures || hasFailed)
         this.eraseHistory(resource, node, hasFailed && confirmsStop && isUncertainOn(resource, node));
-      this.cleaned.add(key);
+      cleaned.add(key);
       this.done(`Cleaned up ${resource.id} on ${node.name}`);
     }
   }
