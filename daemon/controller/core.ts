@@ -1,5 +1,6 @@
 import type { PeerWait } from '../../cib/document/blocks.js';
 import { FEATURE_SET } from '../../cib/document/empty.js';
+import type { Element } from '../../cib/xml/element.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import { DeliveryClock } from '../../lib/clients/membership/delivery-clock.js';
 import type { GroupMember, MembershipView } from '../../lib/clients/membership/membership.js';
@@ -261,7 +262,7 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
         this.dc?.observe(event.patch);
         return;
       case 'cib-replaced':
-        this.handleReplacedCib(event.isMerge);
+        this.handleReplacedCib(event.patch, event.isMerge);
         return;
       case 'standby-written':
       case 'standby-read':
@@ -314,11 +315,11 @@ export class Controller implements Machine<ControllerEvent, ControllerEffect>, D
     }
   }
 
-  private handleReplacedCib(isMerge: boolean): void {
+  private handleReplacedCib(patch: Element, isMerge: boolean): void {
     if (isMerge) this.standing.adoptedCib();
     this.startState.cibReplaced(isMerge);
     this.join.invalidate();
-    this.dc?.cibReplaced();
+    this.dc?.cibReplaced(patch);
   }
 
   private get hasWatchdog(): boolean {

@@ -190,7 +190,7 @@ export class ControllerDriver implements DaemonService {
     const { patch } = change;
     this.progress.note(patch);
     const isMerge = change.isTakeover === true;
-    this.machine.post(isOverwriting(change) ? { kind: 'cib-replaced', isMerge } : { kind: 'cib', patch });
+    this.machine.post(isOverwriting(change) ? { kind: 'cib-replaced', patch, isMerge } : { kind: 'cib', patch });
     if (isMerge || changesNodeList(patch)) this.background(this.readNodes());
     if (this.concernsLegacyAgents(patch)) this.background(this.readLegacyAgents());
     if (this.options.isAffectedBy(patch)) this.background(this.options.read());

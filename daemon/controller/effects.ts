@@ -55,7 +55,7 @@ export type ControllerEvent =
   /** The CIB has changed: a v2 patchset. */
   | { readonly kind: 'cib'; readonly patch: Element }
   /** The status section was overwritten, either in a partition merge (`isMerge`) or by a tool. */
-  | { readonly kind: 'cib-replaced'; readonly isMerge: boolean }
+  | { readonly kind: 'cib-replaced'; readonly patch: Element; readonly isMerge: boolean }
   /** A write has completed. Reported only if it has an id or has failed. */
   | { readonly kind: 'written'; readonly id: number | undefined; readonly error: CibError | undefined }
   /** The fencer reports a finished action, whoever requested it. */

@@ -14,14 +14,7 @@ interface KnownFailure {
   readonly row: string;
 }
 
-const KNOWN_FAILURES: readonly KnownFailure[] = [
-  {
-    test: 'simulator/stack',
-    seed: 730123899,
-    failure: /Node far did not send stop result/,
-    row: 'the DC can miss the result of an action on a remote node',
-  },
-];
+const KNOWN_FAILURES: readonly KnownFailure[] = [];
 
 const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'limits-reference.md'), 'utf8');
 const openFaults = page.split(/^## /m).find((section) => section.startsWith('Open faults')) ?? '';

@@ -197,14 +197,15 @@ export class Dc {
     this.abort(isQuorate ? 'Quorum gained' : 'Quorum lost');
   }
 
-  cibReplaced(): void {
+  cibReplaced(patch: Element): void {
     this.integration.restart();
     this.abort('CIB replaced');
+    for (const observation of observe(patch)) this.observer.handleReplacement(observation);
   }
 
   observe(patch: Element): void {
-    if (isRivalClaim(patch, this.term) && this.integration.holdsClaim) this.cibReplaced();
-    for (const observation of observe(patch)) this.observer.handle(observation);
+    if (isRivalClaim(patch, this.term) && this.integration.holdsClaim) this.cibReplaced(patch);
+    else for (const observation of observe(patch)) this.observer.handle(observation);
   }
 
   nodeFenced(node: NodeIdentity, action: FencingAction): void {

@@ -45,6 +45,17 @@ export class CibObserver {
     }
   }
 
+  /**
+   * A CIB that replaces this one may bring the result of a running action. The nodes rewrite their histories then, but
+   * an entry that stays the same is in no later diff. Its other entries were counted before, or by another DC.
+   */
+  handleReplacement(observation: Observation): void {
+    const { transitions, term } = this.dc;
+    const results = observation.kind === 'refreshed' ? observation.results : [];
+    for (const { entry, node } of observation.kind === 'result' ? [observation] : results)
+      if (judgeResult(entry, node, transitions, term)?.ends) this.handleResult(entry, node);
+  }
+
   private handleErasure({ entry, node, path }: Extract<Observation, { kind: 'forgotten' }>): void {
     const { dc } = this;
     const cancellation = cancellationOf(dc.transitions, entry, node);

@@ -192,10 +192,7 @@ export class Faults {
       'fenced, but Corosync runs on for a while': () => this.lingerAsPending(node),
       freeze: () => this.freeze(node),
       cut: () => this.cut(node),
-      'a partition that only this node sees': () => {
-        this.blameSplit(node.name);
-        site.membership.stray(node.id);
-      },
+      'a partition that only this node sees': () => this.stray(node),
       heal: () => this.heal(),
       [`kill ${daemon}`]: () => this.kill(node, daemon, 0),
       [`hang, then kill ${daemon}`]: () => this.kill(node, daemon, random.between(0, 8000)),
@@ -303,6 +300,11 @@ export class Faults {
     const { nodelist, qdevice } = this.site;
     const isEven = nodelist.length === 2 && !qdevice;
     for (const node of nodelist) if (node.name === name || isEven) this.rules.blame(node.name);
+  }
+
+  stray({ id, name }: Member): void {
+    this.blameSplit(name);
+    this.site.membership.stray(id);
   }
 
   private freeze({ id, name }: Member): void {

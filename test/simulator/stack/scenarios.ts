@@ -32,6 +32,7 @@ import { SURVIVORS } from './scenarios/survivors.js';
 import { TIES } from './scenarios/ties.js';
 import { TRIGGERS } from './scenarios/triggers.js';
 import { UNCERTAIN_STOPS } from './scenarios/uncertain-stops.js';
+import { UNSEEN_RESULTS } from './scenarios/unseen-results.js';
 
 export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...REMOTE_NODES,
@@ -56,6 +57,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   ...TRIGGERS,
   ...NOTIFICATIONS,
   ...SPLITS,
+  ...UNSEEN_RESULTS,
   ...STALLS,
   ...SLOW_ACTIONS,
   ...TIES,
