@@ -91,7 +91,7 @@ export class Join {
       // The DC's record of this node's fencing may have been lost to disk failures.
       if (host.isFenced) requests.push(fencedBoot(String(host.self.id), host.boot));
       host.emit({ kind: 'write', request: { operation: 'transaction', requests } });
-      host.resources.remotes.failUnwritten(sync.term);
+      host.resources.failUnwritten(sync.term);
     }
     host.startState.write();
     this.isHistoryStale = false;

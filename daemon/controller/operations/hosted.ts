@@ -1,10 +1,12 @@
 import { IN_FLIGHT } from '../../../cib/cluster/history/in-flight.js';
+import { Exit } from '../../../cib/cluster/history/operation.js';
 import type { Request } from '../../../cib/operations/request.js';
 import type { CibError } from '../../../cib/result/error.js';
 import type { Member } from '../../../lib/clients/membership/membership.js';
 import type { NodeIdentity } from '../../../lib/clients/membership/registry.js';
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
+import { readKey } from '../transition/key.js';
 import { replaceHistory } from './cib-requests.js';
 import type { MigrationObsolete, OperationEvent, UnrecordedResult } from './effects.js';
 import { NodeOperations } from './operations.js';
@@ -26,7 +28,7 @@ export class HostedResources {
     emit: Emit,
     time: () => number,
     monotonic: () => number,
-    answer: (answer: UnrecordedResult) => void,
+    private readonly answer: (answer: UnrecordedResult) => void,
   ) {
     let lastWrite = 0;
     const writes: WriteContext = { nextId: () => ++lastWrite, monotonic };
@@ -60,6 +62,13 @@ export class HostedResources {
     const inFlight = this.nodes.flatMap(({ operations }) => operations.listInFlight());
     if (inFlight.length > 0) state.child('lrm')?.set(IN_FLIGHT, inFlight.join(' '));
     return [...replaceHistory(state, this.options.keepsLocks), ...this.remotes.history()];
+  }
+
+  /** Fail this term's actions whose results `history` lacks. The DC may have missed them, and would time them out. */
+  failUnwritten(term: string): void {
+    const keys = [...this.nodes.flatMap(({ operations }) => operations.listErased()), ...this.remotes.listOmitted()];
+    for (const key of keys)
+      if (readKey(key)?.term === term) this.answer({ key, exitStatus: Exit.error, refused: 'its result is lost' });
   }
 
   get isQuiet(): boolean {

@@ -54,6 +54,8 @@ export class NodeOperations {
   private readonly pending = new Map<string, ResourceAction>();
   /** Transition keys of the pending calls that were reported as in flight at the last join. */
   private listed = new Set<string>();
+  /** By resource, the transition key of the last call that has ended. */
+  private readonly lastEnded = new Map<string, string>();
   /** The DC's cancellations, by operation key. */
   private readonly cancelling = new Map<string, Cancellation>();
   /** Actions whose results were lost, by the transition key of the probe that checks on them. */
@@ -139,6 +141,12 @@ export class NodeOperations {
     const keys = [...this.pending].filter(([, request]) => changesState(request)).map(([key]) => key);
     this.listed = new Set(keys);
     return keys;
+  }
+
+  /** Transition keys of the latest results that the history lacks, as after a refresh. */
+  listErased(): string[] {
+    const recorded = this.history.transitionKeys();
+    return [...this.lastEnded.values()].filter((key) => !recorded.has(key));
   }
 
   /** Fail all running actions now. The transition, and so recovery, would otherwise wait for their timeouts. */
@@ -367,6 +375,7 @@ export class NodeOperations {
     );
     const result: ActionResult = reported.status === 'error' && isState ? { ...reported, status: 'done' } : reported;
     const isAwaited = this.pending.delete(userData);
+    if (isAwaited) this.lastEnded.set(resource, userData);
     const reprobe = reprobeIn(request);
     this.effects.push(...logResult(result, this.node.name));
     const hasOutlivedJoin = this.listed.delete(userData);

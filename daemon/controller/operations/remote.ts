@@ -10,7 +10,7 @@ import {
 import type { Emit } from '../effects.js';
 import type { ControllerOptions } from '../options.js';
 import type { GraphAction } from '../transition/graph.js';
-import { NO_TERM, readKey, writeKey } from '../transition/key.js';
+import { NO_TERM, writeKey } from '../transition/key.js';
 import { addHistory, remoteState, removeHistory, replaceHistory } from './cib-requests.js';
 import type { OperationEvent, UnrecordedResult } from './effects.js';
 import { NodeOperations } from './operations.js';
@@ -123,16 +123,11 @@ export class RemoteNodes {
     });
   }
 
-  /**
-   * Fail this term's actions on nodes whose connections have failed. `history` omits those nodes, so the DC might never
-   * see their last results.
-   */
-  failUnwritten(term: string): void {
-    for (const [node, { operations }] of this.byName) {
-      if (this.connections.get(node)?.state !== 'failed') continue;
-      for (const key of operations.history.transitionKeys())
-        if (readKey(key)?.term === term) this.answer({ key, exitStatus: Exit.error, refused: REMOTE_CONNECTION_LOST });
-    }
+  /** Transition keys of the results on nodes whose connections have failed. `history` omits those nodes. */
+  listOmitted(): string[] {
+    return [...this.byName].flatMap(([node, { operations }]) =>
+      this.connections.get(node)?.state === 'failed' ? [...operations.history.transitionKeys()] : [],
+    );
   }
 
   /** Handle an event of a connection. It is a local resource whose state determines the remote node's state. */
