@@ -1,4 +1,4 @@
-/** The recent commands that a file without a base would revert. */
+/** The recent changes that a file without a base would revert. */
 import { withoutTemporaries } from '../../../cib/merge/holds.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -10,14 +10,14 @@ import { type ConfiguredObject, objectName, objectsOf } from '../objects/configu
 import { authorOf, withAuthor } from '../workspace/merge-conflict.js';
 import type { FileBase } from './base.js';
 import { stepsBack, valuesOf } from './values.js';
-import { isUsersCommand } from './writers.js';
+import { isOfFile, isOfUser, placeIn } from './writers.js';
 
 const RECENT_MS = 7 * 24 * 3_600_000;
 
 export interface Reverts {
   /** Each names an object or a value, and the command that has changed it. */
   readonly changes: readonly string[];
-  /** The file has edits of its own as well, so it is not just an earlier state. */
+  /** The file reverts a command, and has edits of its own as well, so it is not just an earlier state. */
   readonly isOutdated: boolean;
 }
 
@@ -131,12 +131,15 @@ export function revertsOf(journal: Journal, { base, cib, now, place }: Replaceme
     isEarlierState = parts.every((part) => valueIn(before, part) === valueIn(wanted, part));
     if (isEarlierState) break;
   }
-  const changes = [...putBack].flatMap((part) => {
+  const reverted = [...putBack].flatMap((part) => {
     const entry = lastChange.get(part);
-    if (!entry || !isUsersCommand(entry) || entry.shadow === place) return [];
-    return changeText(part, entry);
+    return entry && isOfUser(entry) && placeIn(entry.shadow ?? '') !== place ? { part, entry } : [];
   });
-  return { changes, isOutdated: changes.length > 0 && !isEarlierState };
+  return {
+    changes: reverted.map(({ part, entry }) => changeText(part, entry)),
+    // Automation writes each of its runs to a new file, and must be able to take an edit back.
+    isOutdated: reverted.some(({ entry }) => !isOfFile(entry)) && !isEarlierState,
+  };
 }
 
 export const revertWarnings = (file: string, { changes }: Reverts): string[] =>

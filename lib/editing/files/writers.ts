@@ -40,15 +40,14 @@ export const hasTag = ({ shadow }: JournalEntry, tag: string): boolean => shadow
 export const isApply = (entry: JournalEntry): boolean =>
   hasTag(entry, APPLY_TAG) || hasTag(entry, KEEPING_APPLY_TAG) || /\bconfigure apply /.test(entry.command ?? '');
 
-const isOfFile = (entry: JournalEntry): boolean =>
+export const isOfFile = (entry: JournalEntry): boolean =>
   entry.shadow?.includes('/') === true || isApply(entry) || /\bconfigure load /.test(entry.command ?? '');
 
 const CLUSTER_CLIENT = /^(?:cluster$|rollback$|pacemaker|metronome-)/;
 
 /** Pacemaker's archive has no command lines, and so cannot tell a user from an agent or a file. */
-export const isUsersCommand = (entry: JournalEntry): boolean =>
+export const isOfUser = (entry: JournalEntry): boolean =>
   entry.command !== undefined &&
   !entry.command.includes(AGENT_SUFFIX) &&
   !CLUSTER_CLIENT.test(entry.client) &&
-  rolledBackBy(entry) === undefined &&
-  !isOfFile(entry);
+  rolledBackBy(entry) === undefined;

@@ -143,16 +143,16 @@ for (const [save, write, overwrite] of [
       await must(overwrite);
       t.match(await show(), /port=2.*size=1/s);
     });
-    for (const [name, port, change, suffix, laterMs] of [
-      ['restores a backup', '1', CHANGE, '', 0],
-      ["reverts an agent's write", '2', CHANGE, AGENT_SUFFIX, 0],
-      ['reverts an earlier load', '2', 'crm configure load update $HOME/other', '', 0],
-      ['reverts an old command', '2', CHANGE, '', 8 * DAY_MS],
+    for (const [name, port, change, suffix, laterMs, warns] of [
+      ['restores a backup', '1', CHANGE, '', 0, true],
+      ["reverts an agent's write", '2', CHANGE, AGENT_SUFFIX, 0, false],
+      ['reverts the load of another file', '2', 'crm configure load update $HOME/other', '', 0, true],
+      ['reverts an old command', '2', CHANGE, '', 8 * DAY_MS, false],
     ] as const)
       t.test(name, async (t) => {
         const { must, show, clock } = await exported(t, port, change, suffix);
         clock.now += laterMs;
-        await must(write);
+        t.equal(/reverts a recent change of primitive db: size/.test(await must(write)), warns);
         t.match(await show(), new RegExp(`port=${port}.*size=1`, 's'));
       });
   });
