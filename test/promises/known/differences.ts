@@ -3,8 +3,9 @@ import { REMOTE_NODE, type Target } from '../cases/case.js';
 import { constraintsIn } from '../cases/edits.js';
 import { valuesIn } from '../cases/names.js';
 import { factsOf } from '../oracles/facts.js';
-import { isRefused } from '../oracles/fairness.js';
+import { awaitsFencing, isRefused } from '../oracles/fairness.js';
 import { wasUp } from '../oracles/goals.js';
+import { colleaguesIntents } from '../play/interferences.js';
 import type { Run } from '../play/play.js';
 import {
   does,
@@ -39,6 +40,10 @@ const keepsMore = (run: Run, other: Run): boolean =>
 
 const namesDeletedNode = ({ after: { cib } }: Run): boolean =>
   !factsOf(cib).has(`${REMOTE_NODE} exists`) && constraintsIn(cib).some((each) => each.get('node') === REMOTE_NODE);
+
+/** The resources and constraints of the facts in a violation. */
+const subjectsOf = (detail: string): string[] =>
+  detail.split('; ').map((fact) => /^(?:constraint )?(\S+)/.exec(fact)?.[1] ?? fact);
 
 export const DIFFERENCES: readonly Entry[] = [
   {
@@ -108,7 +113,8 @@ export const DIFFERENCES: readonly Entry[] = [
     name: 'A change of a blocked resource takes effect after its cleanup',
     kinds: ['change not in effect'],
     covers: ({ run, detail }) =>
-      /^\w+ runs with its old parameter$/.test(detail) && /still blocked on/.test(run.output),
+      /^\w+ runs with its old parameter$/.test(detail) &&
+      (/still blocked on/.test(run.output) || (goesBy(run, 'pcs') && finds(run, 'blocked'))),
     witness: witness(EDIT_DB, 'crm command', { follow: 'follow', circumstances: [{ kind: 'blocked', target: 'db' }] }),
   },
   {
@@ -136,7 +142,7 @@ export const DIFFERENCES: readonly Entry[] = [
   },
   {
     name: 'The web UI refuses a move that would not arrive',
-    kinds: ['answers differ'],
+    kinds: REFUSALS,
     covers: inEither((run) => goesBy(run, 'page') && does(run, 'move') && failsWith(run, /would not move to/)),
     witness: witness({ kind: 'move', target: 'db', node: 'node3' }, 'page', {
       otherRoute: 'crm command',
@@ -191,11 +197,13 @@ export const DIFFERENCES: readonly Entry[] = [
   },
   {
     name: 'pcs deletes the constraints of a group that it dissolves',
-    kinds: ['answers differ'],
-    covers: ({ run, other = run }) =>
+    kinds: ['answers differ', "operator's state ended"],
+    covers: ({ kind, run, other = run, detail }) =>
       does(run, 'ungroup') &&
-      [run, other].some(({ output }) => /Removing constraint/i.test(output)) &&
-      [run, other].some(({ output }) => /modified \S+ from shop to/.test(output)),
+      (kind === 'answers differ'
+        ? [run, other].some(({ output }) => /Removing constraint/i.test(output)) &&
+          [run, other].some(({ output }) => /modified \S+ from shop to/.test(output))
+        : subjectsOf(detail).every((id) => run.output.includes(`Removing Constraint - ${id}`))),
     witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
       otherRoute: 'crm command',
       constraints: [{ type: 'location', target: 'shop', node: 'node3', score: '50', spelling: 'id' }],
@@ -303,6 +311,98 @@ export const DIFFERENCES: readonly Entry[] = [
       follow: 'follow',
       otherRoute: 'crm command',
       capacities: [1, 0, 0],
+    }),
+  },
+  {
+    name: 'A file may name a node that does not exist',
+    kinds: ['answers differ'],
+    covers: ({ run, other = run }) =>
+      [run, other].some((each) => failsWith(each, /Not our node|[Nn]ode '\w+' (?:not found|does not)/)) &&
+      [run, other].some(({ status, output }) => status === 0 && /referenced node \w+ does not exist/.test(output)),
+    witness: witness({ kind: 'move', target: 'db', node: 'nod2' }, 'crm command', { otherRoute: 'applied file' }),
+  },
+  {
+    name: "`apply` reverts a colleague's parameter",
+    kinds: ["colleague's change reverted"],
+    covers: ({ run, detail }) =>
+      goesBy(run, 'applied file') &&
+      /^\w+ has the state theirs$/.test(detail) &&
+      /- .*params state=theirs/.test(run.output),
+    witness: witness({ kind: 'describe', target: 'db' }, 'applied file', {
+      interferences: [
+        {
+          kind: 'colleague writes',
+          at: { step: 'pause', nth: 0 },
+          intent: { kind: 'parameter', target: 'db', value: 'theirs' },
+        },
+      ],
+    }),
+  },
+  {
+    name: "`apply` does not delete or rename what has an operator's state",
+    kinds: REFUSALS,
+    covers: inEither((run) => does(run, 'delete', 'rename') && failsWith(run, /this change cannot keep the /)),
+    witness: witness({ kind: 'rename', target: 'db' }, 'applied file', {
+      circumstances: [earlier({ kind: 'stop', target: 'db' })],
+    }),
+  },
+  {
+    name: 'Fencing is not disabled while an unfenced node may run a service',
+    kinds: ['false refusal'],
+    covers: ({ run }) =>
+      does(run, 'property') && awaitsFencing(run.given) && failsWith(run, /this would end the protection of/),
+    witness: witness({ kind: 'property', name: 'fencing-enabled', value: 'false' }, 'crm command', {
+      services: ['replicas'],
+      circumstances: [{ kind: 'lost node', node: 'node2', isFenced: false }],
+    }),
+  },
+  {
+    name: 'A copy that was started outside the cluster is unknown',
+    kinds: ['second copy'],
+    covers: ({ run: { given } }) =>
+      given.change.some(
+        (intent) =>
+          intent.kind === 'start by hand' &&
+          given.circumstances.some((each) => each.kind === 'by hand' && each.target === intent.target && each.node),
+      ),
+    witness: witness({ kind: 'start by hand', target: 'db' }, 'tool', {
+      stickiness: '0',
+      circumstances: [
+        { kind: 'by hand', target: 'db', after: { kind: 'manage', target: 'db', isOn: false }, node: 'node3' },
+      ],
+    }),
+  },
+  {
+    name: "A new parameter clears its resource's failures",
+    kinds: ['bad rollback'],
+    covers: ({ run, detail }) =>
+      run.given.change.some(
+        (each) => each.kind === 'parameter' && RegExp(`^fail-count-${each.target}#\\S+ was cleaned up$`).test(detail),
+      ),
+    witness: witness(EDIT_DB, 'crm command', {
+      follow: 'rollback',
+      circumstances: [{ kind: 'failed', target: 'db' }],
+      interferences: [{ kind: 'SIGKILL', write: 0 }],
+    }),
+  },
+  {
+    name: "A colleague's ban excuses only what its removal would restore",
+    kinds: ['false failure'],
+    covers: ({ run }) =>
+      run.given.configuration.capacities !== undefined &&
+      colleaguesIntents(run.happened).some(({ kind }) => kind === 'ban') &&
+      failsWith(run, /not running: .*the configuration was changed again meanwhile/s),
+    witness: witness({ kind: 'parameter', target: 'fs', value: 'edited' }, 'crm command', {
+      follow: 'soak',
+      services: ['app'],
+      capacities: [2, 0, 1],
+      interferences: [
+        {
+          kind: 'colleague writes',
+          at: { step: 'sleep', nth: 0 },
+          intent: { kind: 'ban', target: 'ip', node: 'node1' },
+        },
+      ],
     }),
   },
 ];

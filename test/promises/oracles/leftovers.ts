@@ -1,4 +1,5 @@
 /** Promise 5: nothing temporary outlives a command, even if that is killed, or gets into a copy of the configuration. */
+import { SERVICES } from '../cases/case.js';
 import type { Run } from '../play/play.js';
 import { factsOf, possibleFacts, without } from './facts.js';
 import { lastingFacts } from './reverts.js';
@@ -8,10 +9,13 @@ export function checkLeftovers(run: Run, findings: Findings): void {
   const { before, after, afterExports, backups, given } = run;
   const possible = [factsOf(before.cib), ...possibleFacts(run)];
   const pristine = factsOf(run.pristine);
-  // Ungrouping has no edit that says which constraints it takes along.
-  const permanent = given.change[0]?.kind === 'ungroup' ? [] : lastingFacts(run).filter((fact) => pristine.has(fact));
+  // Ungrouping has no edit that says which constraints it takes along, or copies for each member.
+  const ungroups = given.change[0]?.kind === 'ungroup';
+  const isCopy = (fact: string): boolean =>
+    ungroups && SERVICES.shop.some((member) => possible[0]?.has(fact.replace(`-${member}`, '')));
+  const permanent = ungroups ? [] : lastingFacts(run).filter((fact) => pristine.has(fact));
   const strays = (facts: ReadonlySet<string>): string[] => [
-    ...without(facts, ...possible, pristine),
+    ...without(facts, ...possible, pristine).filter((fact) => !isCopy(fact)),
     ...without(permanent, facts).map((fact) => `missing: ${fact}`),
   ];
   const left = strays(factsOf(after.cib));

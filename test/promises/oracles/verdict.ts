@@ -40,8 +40,13 @@ function failuresInSoak(run: Run): string[] {
   if (way.follow !== 'soak' || hasHappened(run, 'second job')) return [];
   const theirs = colleaguesIntents(happened).flatMap((intent) => (intent.kind === 'parameter' ? intent.target : []));
   const worked = new Set(without(before.places.keys(), new Set<string>(theirs)));
+  // The monitor of a service that was moved by hand has failed on its former node ever since.
+  const ranThere = ({ resource, node }: AgentRun): boolean =>
+    before.places.get(primitiveOf(resource))?.includes(node) ||
+    agentRuns.some((each) => each.action === 'start' && each.resource === resource && each.node === node);
   return agentRuns
     .filter((each) => each.hasFailed && each.action === 'monitor' && worked.has(primitiveOf(each.resource)))
+    .filter(ranThere)
     .filter((each) => each.time > judgedAt(run) - SOAK_MS && isKnown(run, each))
     .map(({ resource }) => `a monitor of ${resource} has failed in the soak`);
 }
@@ -132,9 +137,17 @@ function needlessWait(run: Run): string[] {
   return agentRuns.some(isRecent) ? [] : ['the time ran out, although no action was running'];
 }
 
+/** The services that had failed for good, again and again, before the command wrote anything. */
+function loopingBefore({ happened, agentRuns, writes }: Run): Set<string> {
+  const broken = happened.flatMap(({ value }) => (value.kind === 'agent fails' && value.isLasting ? value.target : []));
+  const failures = agentRuns.filter(({ hasFailed, time }) => hasFailed && time < (writes[0]?.time ?? 0));
+  return new Set(broken.filter((id) => failures.filter(({ resource }) => resource === id).length > 1));
+}
+
 /** What a colleague's change takes down may not return: another resource has taken its capacity, or its stop has failed. */
-async function ownOutages({ outages, given, way, happened }: Run): Promise<readonly string[]> {
-  const lasting = outages?.lasting ?? [];
+async function ownOutages(run: Run): Promise<readonly string[]> {
+  const { outages, given, way, happened } = run;
+  const lasting = without(outages?.lasting ?? [], loopingBefore(run));
   const change = colleaguesIntents(happened);
   if (lasting.length === 0 || change.length === 0) return lasting;
   const interferences = given.interferences.filter((each) => each.kind === 'agent fails' && each.action === 'stop');
