@@ -40,6 +40,14 @@ class Service {
     this.run.site.reality.set(this.home, 'x', undefined);
   }
 
+  /** As `crm_resource --fail`. */
+  reportFailure(): void {
+    const { controller } = [...this.run.site.machines.values()].find(({ node }) => node.name === this.home) ?? {};
+    const agent = controller?.controller.operations.history.get('x')?.agent;
+    assert(agent, 'x has a history at home');
+    void controller?.request({ kind: 'fail', resource: 'x', agent });
+  }
+
   moveByHand(): void {
     this.run.site.reality.migrate('x', this.home, this.other);
   }
@@ -104,6 +112,18 @@ for (const [way, unmanage] of Object.entries(WAYS)) {
 
   scenario(`a stop by hand during ${way} blocks nothing`, onFail('monitor', 'block'), async (x) => {
     assert.match(`${await x.actionsAfter(() => during(x, () => x.stopByHand()))}`, /^start \w+$/);
+  });
+
+  scenario(`a failure that is reported during ${way} is recovered afterwards`, {}, async (x) => {
+    assert.match(`${await x.actionsAfter(() => during(x, () => x.reportFailure()))}`, /^stop home,start \w+$/);
+  });
+
+  scenario(`a reported failure does not hide a move during ${way}`, {}, async (x) => {
+    const change = (): void => {
+      x.reportFailure();
+      x.moveByHand();
+    };
+    assert.deepEqual(await x.actionsAfter(() => during(x, change)), []);
   });
 
   scenario(`an ignored failure does not hide a move during ${way}`, onFail('monitor', 'ignore'), async (x) => {

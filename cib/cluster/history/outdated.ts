@@ -64,6 +64,10 @@ export function hasOpenFailure(entries: readonly Element[]): boolean {
   return !entries.some((entry) => intervalOf(entry) === 0 && callOf(entry) > callOf(failure));
 }
 
+/** Whether a probe's result replaces that failure. No probe can refute what `crm_resource --fail` has reported. */
+export const hasRefutableFailure = (entries: readonly Element[]): boolean =>
+  hasOpenFailure(entries) && entries.find(isFailureEntry)?.get('operation') !== 'asyncmon';
+
 export function policyOf(resource: Resource, node: Node, task: string, intervalMs: number): OnFail {
   const meta = operationMeta(resource, node, task, intervalMs, findConfig(resource, task, intervalMs));
   return onFailOf(resource, task, intervalMs, meta.get('on-fail'));

@@ -10,7 +10,7 @@
 import { instanceName } from '../../../cib/cluster/history/instance-name.js';
 import { Exit, failureId, isFailureEntry, lastId } from '../../../cib/cluster/history/operation.js';
 import { callOf, MIGRATION_SOURCE } from '../../../cib/cluster/history/order.js';
-import { hasOpenFailure } from '../../../cib/cluster/history/outdated.js';
+import { hasRefutableFailure } from '../../../cib/cluster/history/outdated.js';
 import { type AdvisedTimeouts, adviceText } from '../../../cib/document/advised-timeouts.js';
 import { int } from '../../../cib/number/int.js';
 import { Element } from '../../../cib/xml/element.js';
@@ -181,7 +181,7 @@ export class NodeHistory {
   /** Whether the CIB has a history of the resource that a successful probe need not replace. */
   isConclusive(resource: string): boolean {
     const entries = [...(this.resources.get(resource)?.entries.values() ?? [])];
-    return this.isRecorded(resource) && !hasOpenFailure(entries);
+    return this.isRecorded(resource) && !hasRefutableFailure(entries);
   }
 
   /** Begins a new history with a probe. The erasure comes first, so no calculation sees both. */

@@ -2,7 +2,7 @@
 import { Exit } from '../../../cib/cluster/history/operation.js';
 import {
   canChangeByHand,
-  hasOpenFailure,
+  hasRefutableFailure,
   lastingFailure,
   policyOf,
   reprobeRecordOf,
@@ -136,7 +136,7 @@ function failureHandling(primitive: Resource, node: Node): Pick<Reprobe, 'mustRe
   if (failure?.policy === 'ignore' && (activeNodes.includes(node) || !managed)) return { ignored: failure.exit };
   // An ignored failure may persist after its entry has expired.
   const ignoresErrors = activeNodes.includes(node) && ignoresMonitorFailures(primitive, node);
-  return { mustReplace: hasOpenFailure(entries) || undefined, ignored: ignoresErrors ? Exit.error : undefined };
+  return { mustReplace: hasRefutableFailure(entries) || undefined, ignored: ignoresErrors ? Exit.error : undefined };
 }
 
 export function markReprobe(probe: Action, primitive: Resource, node: Node): void {
