@@ -4,14 +4,23 @@ import t from 'tap';
 import { Exit } from '../../cib/cluster/history/operation.js';
 import { Element } from '../../cib/xml/element.js';
 import { parseXml } from '../../cib/xml/parse.js';
+import { pairs } from '../harness/cib.js';
 import { type Features, PLAIN } from './stack/features.js';
-import { cleanUp, clusterOption, metaAttributes, parameter, refresh } from './stack/operator.js';
+import { cleanUp, clusterOption, merge, metaAttributes, parameter, refresh } from './stack/operator.js';
 import { waitForIdle } from './stack/refreshes.js';
 import { Run } from './stack/run.js';
 import { apply, rolesOf } from './stack/scenarios/steps.js';
 
 /** Longer than every monitor's interval. */
 const MONITORED_MS = 25_000;
+
+/** As `crm_resource --fail`. */
+function reportFailure({ site }: Run, host: string, resource: string): void {
+  const { controller } = [...site.machines.values()].find(({ node }) => node.name === host) ?? {};
+  const agent = controller?.controller.operations.history.get(resource)?.agent;
+  assert(agent, `${resource} has a history on ${host}`);
+  void controller?.request({ kind: 'fail', resource, agent });
+}
 
 /** The resource `x`, which runs on `home`. */
 class Service {
@@ -40,12 +49,8 @@ class Service {
     this.run.site.reality.set(this.home, 'x', undefined);
   }
 
-  /** As `crm_resource --fail`. */
   reportFailure(): void {
-    const { controller } = [...this.run.site.machines.values()].find(({ node }) => node.name === this.home) ?? {};
-    const agent = controller?.controller.operations.history.get('x')?.agent;
-    assert(agent, 'x has a history at home');
-    void controller?.request({ kind: 'fail', resource: 'x', agent });
+    reportFailure(this.run, this.home, 'x');
   }
 
   moveByHand(): void {
@@ -146,6 +151,36 @@ scenario(
     assert.deepEqual(await x.actionsAfter(() => WAYS['maintenance mode'](x.run, false)), []);
   },
 );
+
+const nodeMaintenance = (isOn: boolean) =>
+  merge(
+    'nodes',
+    `<node id="1" uname="node1">${pairs('instance_attributes', 'nodes-1', { maintenance: `${isOn}` })}</node>`,
+  );
+
+for (const [scope, maintenance] of Object.entries({
+  cluster: (isOn: boolean) => clusterOption('maintenance-mode', isOn),
+  node: nodeMaintenance,
+}))
+  t.test(`a primary that is reported as failed during maintenance of its ${scope} is recovered afterwards`, (t) =>
+    t.resolves(
+      new Run(1, { ...PLAIN, promotionScores: [90, 50, 40] }).play(async (run) => {
+        await waitForIdle(run);
+        await apply(run, maintenance(true));
+        await run.pass(MONITORED_MS);
+        const actions: string[] = [];
+        run.site.reality.onEnd((node, { resource, action }) => {
+          if (resource === 'db' && action !== 'monitor') actions.push(`${action} ${node}`);
+        });
+        reportFailure(run, 'node1', 'db');
+        await run.pass(MONITORED_MS);
+        assert.deepEqual(actions, [], 'no other instance is promoted');
+        await apply(run, maintenance(false));
+        await run.pass(MONITORED_MS);
+        assert.deepEqual(actions, ['demote node1', 'stop node1', 'start node1', 'promote node1']);
+      }),
+    ),
+  );
 
 async function queryCib(run: Run): Promise<Element> {
   let text: string | undefined;

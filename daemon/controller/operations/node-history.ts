@@ -141,7 +141,11 @@ export class NodeHistory {
     const { request, call, status } = result;
     const { resource, action, interval, parameters } = request;
     const history = this.getOrCreate(request);
-    const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history');
+    // Without a monitor, as in maintenance mode, only the entry of the last operation shows that an instance is promoted.
+    const keepsLast = action === 'asyncmon' && this.promoted.has(resource);
+    const entries = historyEntries(result, this.node.name, traits, 'controld_update_resource_history').filter(
+      (entry) => !keepsLast || isFailureEntry(entry),
+    );
     for (const entry of entries) keepRunningDigests(history, entry, this.kind === 'inherited');
     this.hasBeenActive ||= activates(request) || findsActive(result);
     trackRole(this.promoted, this.hasUnknownPast, result, entries);
