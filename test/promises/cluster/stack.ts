@@ -69,7 +69,7 @@ export class StackCluster implements Cluster {
     const process = new Process(this.timeline);
     machine.system.onExit(() => process.crash());
     return {
-      openCib: (program) => machine.openClosingCib(process, program),
+      openCib: (program, command) => machine.openClosingCib(process, program, command),
       connect: async (daemon, program) => {
         if (daemon !== 'controller' && daemon !== 'attributes') throw new CibError('ENOTCONN');
         return this.withTimeout(await machine.connect(process, daemon, program));

@@ -124,7 +124,8 @@ export const DIFFERENCES: readonly Entry[] = [
       (run) =>
         does(run, 'delete') &&
         goesBy(run, 'tool', 'cibadmin') &&
-        (failsWith(run, /does not conform|No resource found for/) || namesDeletedNode(run)),
+        (failsWith(run, /does not conform|No resource found for|: No such resource \(--force/) ||
+          namesDeletedNode(run)),
     ),
     witness: witness({ kind: 'delete', target: 'db' }, 'tool', {
       constraints: [{ type: 'order', target: 'app', other: 'db', spelling: 'id' }],

@@ -5,7 +5,8 @@ import type { Findings } from './violation.js';
 
 /** Whether a warning names the object of a fact. */
 function isAnnounced(fact: string, output: string): boolean {
-  const subject = /^(?:constraint )?(\S+)/.exec(fact)?.[1] ?? '';
+  const named = fact.replace(/^\S+ follows .*/, 'members').replace(/^the cluster .*/, 'maintenance-mode');
+  const subject = /^(?:constraint )?(\S+)/.exec(named)?.[1] ?? '';
   return output.split('\n').some((line) => /overwrit|revert/i.test(line) && line.includes(subject));
 }
 

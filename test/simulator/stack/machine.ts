@@ -211,22 +211,22 @@ export class Machine {
   }
 
   /** @throws CibError `ENOTCONN` */
-  async openCib(client: Process, program: string, remoteNode?: string): Promise<LiveClient> {
+  async openCib(client: Process, program: string, remoteNode?: string, command?: string): Promise<LiveClient> {
     const cib = this.services.get('cib') as Driver | undefined;
     if (!cib) throw new CibError('ENOTCONN');
     const socket = new Socket(client, this.processes.get('cib') as Process, this.site.random);
     this.cibSockets.set(program, socket);
-    return cibClient(cib, socket, ++this.lastClient, program, remoteNode);
+    return cibClient(cib, socket, ++this.lastClient, program, remoteNode, command);
   }
 
   /**
    * A connection whose end the daemon notices.
    * @throws CibError `ENOTCONN`
    */
-  async openClosingCib(client: Process, program: string): Promise<LiveClient> {
+  async openClosingCib(client: Process, program: string, command?: string): Promise<LiveClient> {
     const driver = this.services.get('cib') as Driver;
     const id = this.lastClient + 1;
-    const opening = this.openCib(client, program);
+    const opening = this.openCib(client, program, undefined, command);
     const socket = this.cibSockets.get(program);
     const cib = await opening;
     const hangUp = (): void => socket?.toServer.send(() => driver.gone(id));
