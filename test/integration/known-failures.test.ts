@@ -14,7 +14,14 @@ interface KnownFailure {
   readonly row: string;
 }
 
-const KNOWN_FAILURES: readonly KnownFailure[] = [];
+const KNOWN_FAILURES: readonly KnownFailure[] = [
+  {
+    test: 'promises/promises',
+    seed: 862492931,
+    failure: /SEED=862492931/,
+    row: 'can take the capacity of one that it is ordered after',
+  },
+];
 
 const page = readFileSync(join(repository(import.meta.dirname), 'docs', 'limits-reference.md'), 'utf8');
 const openFaults = page.split(/^## /m).find((section) => section.startsWith('Open faults')) ?? '';
