@@ -2,7 +2,7 @@
 import { REMOTE_NODE, type Target } from '../cases/case.js';
 import { constraintsIn } from '../cases/edits.js';
 import { valuesIn } from '../cases/names.js';
-import { factsOf } from '../oracles/facts.js';
+import { factsOf, subjectOf } from '../oracles/facts.js';
 import { awaitsFencing, isRefused } from '../oracles/fairness.js';
 import { wasUp } from '../oracles/goals.js';
 import { colleaguesIntents } from '../play/interferences.js';
@@ -40,10 +40,6 @@ const keepsMore = (run: Run, other: Run): boolean =>
 
 const namesDeletedNode = ({ after: { cib } }: Run): boolean =>
   !factsOf(cib).has(`${REMOTE_NODE} exists`) && constraintsIn(cib).some((each) => each.get('node') === REMOTE_NODE);
-
-/** The resources and constraints of the facts in a violation. */
-const subjectsOf = (detail: string): string[] =>
-  detail.split('; ').map((fact) => /^(?:constraint )?(\S+)/.exec(fact)?.[1] ?? fact);
 
 export const DIFFERENCES: readonly Entry[] = [
   {
@@ -204,7 +200,7 @@ export const DIFFERENCES: readonly Entry[] = [
       (kind === 'answers differ'
         ? [run, other].some(({ output }) => /Removing constraint/i.test(output)) &&
           [run, other].some(({ output }) => /modified \S+ from shop to/.test(output))
-        : subjectsOf(detail).every((id) => run.output.includes(`Removing Constraint - ${id}`))),
+        : detail.split('; ').every((fact) => run.output.includes(`Removing Constraint - ${subjectOf(fact)}`))),
     witness: witness({ kind: 'ungroup', target: 'shop' }, 'pcs', {
       otherRoute: 'crm command',
       constraints: [{ type: 'location', target: 'shop', node: 'node3', score: '50', spelling: 'id' }],

@@ -56,6 +56,9 @@ export function factsOf(cib: Element): Set<string> {
   return new Set(facts.filter((fact) => typeof fact === 'string'));
 }
 
+/** The resource, node or constraint that a fact is about. */
+export const subjectOf = (fact: string): string => /^(?:constraint )?(\S+)/.exec(fact)?.[1] ?? '';
+
 export const without = (facts: Iterable<string>, ...others: ReadonlySet<string>[]): string[] =>
   [...facts].filter((fact) => !others.some((other) => other.has(fact)));
 

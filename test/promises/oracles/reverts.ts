@@ -1,12 +1,12 @@
 /** Promise 3: no change silently reverts a colleague's, or ends an operator's stop, standby or maintenance mode. */
 import type { Run } from '../play/play.js';
-import { factsOf, possibleFacts, without } from './facts.js';
+import { factsOf, possibleFacts, subjectOf, without } from './facts.js';
 import type { Findings } from './violation.js';
 
 /** Whether a warning names the object of a fact. */
 function isAnnounced(fact: string, output: string): boolean {
   const named = fact.replace(/^\S+ follows .*/, 'members').replace(/^the cluster .*/, 'maintenance-mode');
-  const subject = /^(?:constraint )?(\S+)/.exec(named)?.[1] ?? '';
+  const subject = subjectOf(named);
   return output.split('\n').some((line) => /overwrit|revert/i.test(line) && line.includes(subject));
 }
 
