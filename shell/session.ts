@@ -11,22 +11,21 @@ import type { Workspace } from '../lib/editing/workspace.js';
 import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
 import { withoutDomain } from '../lib/os/net/host-name.js';
-import type { AnswerBuilder } from './answer/answer.js';
 import { type Audience, audienceOf } from './audience.js';
 import { LineChange } from './change/steps.js';
 import { connect } from './connection.js';
-import { type Console, maskedConsole, redirectedConsole } from './console.js';
+import type { Console } from './console.js';
 import type { Draft } from './drafts/draft.js';
 import { Previews } from './dry-run/previews.js';
 import { allowanceOf, type Effect } from './effect.js';
 import { InputMask } from './input-mask.js';
 import { throwIfInterrupted } from './interruption.js';
 import type { Level, Message } from './level.js';
-import { MessageSink } from './messages.js';
 import type { LineOptions } from './options.js';
 import type { Preferences } from './preferences/preferences.js';
 import { askYesOrNo } from './questions.js';
 import type { StagedConflict } from './rebasing.js';
+import { SessionOutput } from './session-output.js';
 import { suppliedDaemons, suppliedRunner } from './supply.js';
 import type { ParseContext } from './syntax/kind.js';
 import type { Editor } from './terminal/editor/editor.js';
@@ -92,8 +91,8 @@ export type Environment = Record<string, string | undefined>;
 
 export const localHost = (env: Environment): string => env['METRONOME_NODE'] ?? withoutDomain(hostname());
 
-/** The state of one shell: its level, CIB connection, staged edits and console. */
-export class Session implements SetupContext {
+/** The state of one shell: its level, connections and staged edits. */
+export class Session extends SessionOutput implements SetupContext {
   readonly stack: Level[] = [];
   /** The shadow copy has a generated name, and is deleted when the session leaves it. */
   temporaryShadow = false;
@@ -103,7 +102,6 @@ export class Session implements SetupContext {
   editor: Editor | undefined;
   /** For a line that is typed in `configure`, and runs at the top level. */
   forkedFrom: Session | undefined;
-  messages: MessageSink = new MessageSink(this);
   /** Why a `commit` has not written the staged edits. Then only another `commit` or the user's answer may. */
   commitWithheld: 'failed' | 'was a dry run' | 'did not follow `plan`' | undefined;
   /** The next `workspace()` checks whether the cluster has changed. Set for each command. */
@@ -145,12 +143,13 @@ export class Session implements SetupContext {
 
   constructor(
     readonly env: Environment,
-    private readonly streams: Console,
+    streams: Console,
     private readonly given: ShellOptions,
     readonly host: string,
     readonly now: () => Date,
     readonly outside: Outside = {},
   ) {
+    super(streams);
     this.processOptions = given;
     this.previews = given.dryRun ? new Previews() : undefined;
   }
@@ -179,17 +178,6 @@ export class Session implements SetupContext {
     }
   }
 
-  /** Masks all text, except the result of a command that prints data. */
-  get console(): Console {
-    const { hide } = this.mask;
-    return maskedConsole(this.unmaskedConsole, (text) => (this.messages.printsData ? text : hide(text)), hide);
-  }
-
-  /** For documents that are already masked, and for crm's messages to its peers. */
-  get unmaskedConsole(): Console {
-    return redirectedConsole() ?? this.streams;
-  }
-
   /** A session at the top level that shares the user and the CIB, but not the staged edits. Disconnect it afterwards. */
   fork(options: Partial<ShellOptions> = {}): Session {
     const given = { ...this.given, ...this.lineOptions, ...options };
@@ -207,18 +195,6 @@ export class Session implements SetupContext {
   /** The session whose staged edits a question is about: this one, or the one whose prompt has forked it. */
   get stagingSession(): Session | undefined {
     return [this, this.forkedFrom].find((each) => each?.openWorkspace?.isChanged);
-  }
-
-  get line(): number {
-    return this.messages.line;
-  }
-
-  get command(): string {
-    return this.messages.command;
-  }
-
-  get answer(): AnswerBuilder | undefined {
-    return this.messages.answer;
   }
 
   get level(): Level {
@@ -463,34 +439,6 @@ export class Session implements SetupContext {
       (open) => open.close(),
       () => undefined,
     );
-  }
-
-  say(level: Message['level'], text: string): void {
-    this.messages.add({ level, text });
-  }
-
-  /** Like `say`. JSON also lists a finding with its code. */
-  tell(message: Message): void {
-    this.messages.add(message);
-  }
-
-  debug(text: string): void {
-    if (this.options.debug) this.console.err(`DEBUG: ${text}\n`);
-  }
-
-  /** Print text for the user. It stays out of JSON, XML and piped output. */
-  narrate(text: string): void {
-    this.narrateUnmasked(this.mask.hide(text));
-  }
-
-  /** Print text that only a reader at a terminal needs. */
-  hint(text: string): void {
-    this.messages.hint(text);
-  }
-
-  narrateUnmasked(text: string): void {
-    const { out, err, aside = out } = this.unmaskedConsole;
-    (this.options.format === 'text' ? aside : err)(text);
   }
 
   ask(question: string): Promise<boolean> {
