@@ -10,10 +10,11 @@ import { type Verification, verify } from './checks/verify.js';
 import { undoAdvice } from './files/reverts.js';
 import type { Plan } from './plan/plan.js';
 import { byRequest, type Change, changeBy, changeOfPreview } from './transaction/change.js';
-import { Execution } from './transaction/execute.js';
+import { routeFor } from './transaction/choose-route.js';
+import { commit } from './transaction/execute.js';
 import { NO_FINDINGS, verdictOn } from './transaction/findings.js';
 import { changeOfRequest } from './transaction/request.js';
-import type { Reviewer } from './transaction/review.js';
+import { Review, type Reviewer } from './transaction/review.js';
 import type { Safeguards, TransactionSettings } from './transaction/settings.js';
 import type { Edits } from './workspace/merge.js';
 import type { Workspace } from './workspace/workspace.js';
@@ -75,16 +76,19 @@ export class Transaction<Staged extends Edits = Edits> {
   /** @throws CibError with nothing changed: a refusal, `Conflicting`, `PlanRefused`, or what the reviewer throws */
   async commit(reviewer: Reviewer = {}): Promise<Committed> {
     const { client, change, settings } = this;
-    const execution = new Execution(settings.leases?.covering(client) ?? client, change, settings, reviewer, false);
-    const version = await execution.run().catch(async (error: unknown) => {
+    const writer = settings.leases?.covering(client) ?? client;
+    const review = new Review(writer, change, settings, reviewer);
+    const fail = async (error: unknown): Promise<never> => {
       await change.failed?.();
       throw error;
-    });
+    };
+    const route = await routeFor(writer, change, settings, review).catch(fail);
+    const version = await commit(route, review).catch(fail);
     if (version) reviewer.written?.(version);
     const warnings = (await change.committed?.(version, settings)) ?? [];
     const reverts = version && client.backend === 'live' && change.edits.claims?.some((claim) => claim.reverts);
     const advice = reverts ? [undoAdvice(version)] : [];
-    return { version, changesStatus: execution.changesStatus, warnings: [...warnings, ...advice] };
+    return { version, changesStatus: route.changesStatus, warnings: [...warnings, ...advice] };
   }
 }
 

@@ -9,10 +9,11 @@ import type { Plan, Refusal } from '../plan/plan.js';
 import { emptyPlan, objectionTo } from '../plan/safeguards.js';
 import type { Edits } from '../workspace/merge.js';
 import type { Change } from './change.js';
-import { Execution } from './execute.js';
+import { routeFor } from './choose-route.js';
+import { rehearse } from './execute.js';
 import { isRefused, NO_FINDINGS, verificationFailed } from './findings.js';
 import { Forecaster } from './forecast.js';
-import type { Reviewer } from './review.js';
+import { Review, type Reviewer } from './review.js';
 import type { TransactionSettings } from './settings.js';
 
 /** How far a commit would get. */
@@ -46,7 +47,8 @@ async function attempt(client: CibClient, change: Change, settings: TransactionS
     },
   };
   try {
-    await new Execution(client, change, settings, recorder, true).run();
+    const review = new Review(client, change, settings, recorder);
+    await rehearse(await routeFor(client, change, settings, review), review);
     if (change.statusRequest || change.edits.erased?.length || change.edits.restarted?.length) {
       seen.edits ??= change.edits;
       seen.impact ??= await new Forecaster(client, change, settings).impact(change.edits);

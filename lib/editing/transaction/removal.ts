@@ -12,6 +12,7 @@ import { failedStopLines } from '../../services/explain/failure.js';
 import type { Waiter } from '../../waiting/wait.js';
 import { holdersIn } from '../holds/held.js';
 import { Hold } from '../holds/hold.js';
+import type { Stop } from '../holds/stop.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
 
@@ -102,39 +103,51 @@ export class OrderedRemoval {
   }
 
   /**
-   * Stop the running resources that edits remove.
+   * The stop of the running resources that edits remove, if there are any.
    * @param dryRun tests the write first, so that no resource is stopped for a change that ACLs or the schema reject
-   * @param isPlan only test whether they could stop, as in a dry run
-   * @returns false if no resource had to stop. After true, the caller must reread the configuration before writing.
-   * @throws CibError if one of them would not or did not stop, or another command has started it
+   * @throws CibError if one of them would not stop, or another command has started it
    */
-  async stopFor(edits: Edits, dryRun: () => Promise<unknown>, isPlan: boolean): Promise<boolean> {
-    const { client, policy, hold } = this;
+  async checkedStop(edits: Edits, dryRun: () => Promise<unknown>): Promise<(StopPlan & { stop: Stop }) | undefined> {
+    const { client, policy } = this;
     const found = await planStops(client, edits, policy);
-    if (!found) return false;
+    if (!found) return undefined;
     this.checkHold(found.cib);
     const ids = found.ids.filter((id) => !this.abandoned.has(id));
-    if (ids.length === 0) return false;
+    if (ids.length === 0) return undefined;
     await dryRun().catch((error: unknown) => {
       if (!mayBeOutdated(error)) throw error;
     });
-    const [{ busyAmong, sentActionsWatch }, { foresee }, { waitForIdle }, { activeNodes }, { stopBefore }] =
-      await Promise.all([
-        import('../../waiting/pending.js'),
-        import('../holds/foresee.js'),
-        import('../../waiting/wait.js'),
-        import('../../services/presence.js'),
-        import('../holds/stop.js'),
-      ]);
-    const activeIn = (cluster: Cluster): string[] => ids.filter((id) => activeNodes(cluster, id).length > 0);
-    const notStoppedIn = (cluster: Cluster): string[] => [
-      ...new Set([...activeIn(cluster), ...busyAmong(cluster, ids)]),
-    ];
+    const [{ foresee }, { stopBefore }] = await Promise.all([
+      import('../holds/foresee.js'),
+      import('../holds/stop.js'),
+    ]);
     const at = policy.waiter.now().getTime();
     const stop = await stopBefore(ids, found.cib, edits.cib, policy.sparesRemaining === true, at);
     const { cluster: foreseen } = await foresee(client, stop.cib, at);
-    this.throwUnlessForced(activeIn(foreseen), 'cannot stop, because a dependant is blocked');
-    if (isPlan || client.backend === 'preview') return false;
+    const { activeNodes } = await import('../../services/presence.js');
+    const blocked = ids.filter((id) => activeNodes(foreseen, id).length > 0);
+    this.throwUnlessForced(blocked, 'cannot stop, because a dependant is blocked');
+    return { ...found, ids, stop };
+  }
+
+  /**
+   * Performs `checkedStop`.
+   * @returns false if no resource had to stop. After true, the caller must reread the configuration before writing.
+   * @throws CibError also if one of them did not stop
+   */
+  async stopFor(edits: Edits, dryRun: () => Promise<unknown>): Promise<boolean> {
+    const { client, policy, hold } = this;
+    const found = await this.checkedStop(edits, dryRun);
+    if (!found || client.backend === 'preview') return false;
+    const { ids, stop } = found;
+    const [{ busyAmong, sentActionsWatch }, { waitForIdle }, { activeNodes }] = await Promise.all([
+      import('../../waiting/pending.js'),
+      import('../../waiting/wait.js'),
+      import('../../services/presence.js'),
+    ]);
+    const notStoppedIn = (cluster: Cluster): string[] => [
+      ...new Set([...ids.filter((id) => activeNodes(cluster, id).length > 0), ...busyAmong(cluster, ids)]),
+    ];
     policy.stopping?.(ids);
     hold.purpose = stop.purpose;
     // If the cluster was busy or the epoch changed, a start that only the DC knows of may be in flight.

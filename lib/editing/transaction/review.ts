@@ -1,6 +1,6 @@
 import type { Discarded } from '../../../cib/merge/discarded.js';
-import type { Merged } from '../../../cib/merge/merge.js';
 import type { Version } from '../../../cib/operations/request.js';
+import type { CibError } from '../../../cib/result/error.js';
 import type { CibClient, Stops } from '../../clients/cib/client.js';
 import { finding } from '../checks/finding.js';
 import type { Verification } from '../checks/verify.js';
@@ -11,9 +11,11 @@ import { admit } from '../plan/plan.js';
 import type { Forecast } from '../plan/safeguards.js';
 import type { Edits } from '../workspace/merge.js';
 import { removedIds } from '../workspace/removed-ids.js';
+import type { Change } from './change.js';
 import { discardWarnings } from './conflicts.js';
 import { isRefused, verdictOn, verificationFailed } from './findings.js';
-import type { Forecaster } from './forecast.js';
+import { Forecaster } from './forecast.js';
+import type { Proposal } from './route.js';
 import type { TransactionSettings } from './settings.js';
 
 /** The edits as they apply to the current configuration. */
@@ -45,11 +47,19 @@ export interface Reviewer {
   written?(version: Version): void;
 }
 
+interface Verified {
+  readonly edits: Edits;
+  readonly verdict: Verification;
+  /** Set if the findings refuse the change, and nobody has accepted them. */
+  readonly refusal?: CibError;
+}
+
 const stopsOf = ({ removal }: TransactionSettings): Stops | undefined =>
   removal ? (removal.leavesNoOrphan ? 'all' : removal.sparesRemaining ? 'sparing' : undefined) : 'none';
 
 /** Verifies edits of the current configuration, and holds their plan to the safeguards. A repeat reports only what is new. */
 export class Review {
+  private readonly forecaster: Forecaster;
   private readonly seen = new Set<string>();
   readonly isGuarded: boolean;
   readonly plans: boolean;
@@ -60,65 +70,68 @@ export class Review {
 
   constructor(
     private readonly client: CibClient,
-    private readonly forecaster: Forecaster,
+    change: Change,
     private readonly settings: TransactionSettings,
     private readonly reviewer: Reviewer,
-    /** A plan goes on after a refusal, to show what the change would do. */
-    private readonly isPlan: boolean,
   ) {
+    this.forecaster = new Forecaster(client, change, settings);
     this.isGuarded = settings.ifPlan !== undefined || settings.noInterrupt === true;
     this.plans = this.isGuarded || reviewer.planned !== undefined;
   }
 
-  /** Prefetch the status for the impact calculation, while the caller merges. */
-  prepare(): void {
+  /** Asks for the status that the impact needs, while the caller merges. */
+  prefetchStatus(): void {
     const { client, settings, reviewer } = this;
     if (reviewer.planned && !settings.impactOf && client.backend === 'live') this.status = prefetchStatus(client);
   }
 
-  /**
-   * For edits that turn out to change nothing.
-   * @param sent if they are sent all the same
-   */
-  async admitUnchanged(sent?: Edits): Promise<void> {
+  /** @throws PlanRefused if a plan with changes was expected */
+  async admitEmpty({ edits, merge }: Proposal): Promise<void> {
     if (this.isGuarded && !this.hasBegun) admit((await import('../plan/safeguards.js')).emptyPlan(this.settings));
-    if (sent) await this.reviewer.approved?.(sent, undefined);
+    if (!merge) await this.reviewer.approved?.(edits, undefined);
   }
 
-  /**
-   * @param version that of the edits' base
-   * @param merge its warnings precede the findings
-   * @returns true if the CIB has changed during a question, so that the plan has to be made again
-   */
-  async run(merged: Edits, version: Version, merge?: Merged): Promise<boolean> {
+  /** Reports the difference, and then the findings. The warnings of the merge are the first. */
+  async verify({ edits: merged, merge }: Proposal): Promise<Verified> {
     const { client, forecaster, settings, reviewer } = this;
     const edits = { ...merged, stops: stopsOf(settings) };
     if (client.noteStops && removedIds(edits).length > 0) client.noteStops(edits.stops);
     const { mine = [], theirs = [] } = merge?.discarded ?? {};
     await reviewer.merged?.({ edits, diff: forecaster.diff(edits), discarded: mine, overridden: theirs });
-    const verdict = await this.verify(edits, merge ? discardWarnings(merge) : []);
-    await settings.test?.(edits.cib, client);
-    const impact = this.plans ? await forecaster.impact(edits, this.status) : undefined;
+    const found = await verdictOn(client, edits, settings);
+    const discarded = (merge ? discardWarnings(merge) : []).map((text) => finding('discarded-edit', text));
+    const verdict = { ...found, findings: [...discarded, ...found.findings] };
+    if (!this.isNew([...verdict.violations, ...verdict.findings].map(({ text }) => text))) return { edits, verdict };
+    const isAnswered = (await reviewer.verified?.(verdict)) === true;
+    const refuses = isRefused(verdict, isAnswered || settings.acceptsErrors);
+    return { edits, verdict, ...(refuses && { refusal: verificationFailed(verdict) }) };
+  }
+
+  /**
+   * Runs the user's tests, and calculates the impact if anyone needs it.
+   * @throws PlanRefused if a safeguard objects
+   */
+  async predict({ edits, verdict }: Verified): Promise<Impact | undefined> {
+    await this.settings.test?.(edits.cib, this.client);
+    const impact = this.plans ? await this.forecaster.impact(edits, this.status) : undefined;
     if (this.isGuarded) await this.guard(edits, verdict, impact);
+    return impact;
+  }
+
+  /**
+   * @param version that of the edits' base
+   * @returns false if the CIB has changed during a question, so that the plan has to be made again
+   */
+  async showAndAsk({ edits }: Verified, impact: Impact | undefined, version: Version): Promise<boolean> {
+    const { client, reviewer } = this;
     // The end of a running action does not change the plan.
     const isNew = impact && this.isNew([impactText({ ...impact, awaited: undefined })]);
     if (isNew && (await reviewer.planned?.(impact, edits)) === true) {
       const now = await client.call({ operation: 'query', options: { noChildren: true } });
-      if (!isSameVersion(version, now.version)) return true;
+      if (!isSameVersion(version, now.version)) return false;
     }
     await reviewer.approved?.(edits, impact);
-    return false;
-  }
-
-  private async verify(edits: Edits, discarded: readonly string[]): Promise<Verification> {
-    const { client, settings, reviewer } = this;
-    const found = await verdictOn(client, edits, settings);
-    const findings = [...discarded.map((text) => finding('discarded-edit', text)), ...found.findings];
-    const verdict = { ...found, findings };
-    if (!this.isNew([...verdict.violations, ...findings].map(({ text }) => text))) return verdict;
-    const isAnswered = (await reviewer.verified?.(verdict)) === true;
-    if (!this.isPlan && isRefused(verdict, isAnswered || settings.acceptsErrors)) throw verificationFailed(verdict);
-    return verdict;
+    return true;
   }
 
   /** @throws PlanRefused */
