@@ -7,6 +7,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { addScores, INFINITY_SCORE } from '../../../cib/number/score.js';
 import { sortAsList } from '../../../cib/order/sort.js';
 import { kindOf } from '../kinds/kind.js';
+import { Walk } from './colocation/walk.js';
 import { destinationOf, isUnderway, underwayTo } from './kept.js';
 import { sortCandidates } from './nodes.js';
 
@@ -34,7 +35,10 @@ function scoresOf(resource: Resource, known: Map<Resource, Scores>): Scores {
   let scores = known.get(resource);
   if (scores) return scores;
   scores = new Int32Array(resource.cluster.nodes.length).fill(-INFINITY_SCORE);
-  const table = kindOf(resource).addScores(resource, undefined, undefined, undefined, 1, { thisWith: true });
+  const table = kindOf(resource).addScores(resource, undefined, undefined, undefined, 1, {
+    thisWith: true,
+    walk: new Walk(resource),
+  });
   for (let i = 0; i < (table?.nodes.length ?? 0); i++) {
     scores[table?.nodes[i]?.index ?? 0] = table?.scores[i] ?? -INFINITY_SCORE;
   }

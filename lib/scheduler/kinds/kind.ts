@@ -3,6 +3,7 @@ import type { Colocation, Location } from '../../../cib/cluster/model/constraint
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Role } from '../../../cib/cluster/model/role.js';
+import type { Walk } from '../assignment/colocation/walk.js';
 import type { ScoreTable } from '../assignment/score-table.js';
 
 /** The scheduling methods of a resource kind (Pacemaker's `pcmk__assignment_methods_t`). */
@@ -23,6 +24,7 @@ export interface ColocatedScoreOptions {
   readonly nonNegative?: boolean;
   /** Roll back a step that would leave no node available. */
   readonly active?: boolean;
+  readonly walk: Walk;
 }
 
 /** Methods for the assignment pass. */

@@ -12,6 +12,9 @@ import { isUp } from '../nodes.js';
 import { anyAvailable, commitScores, type ScoreTable, tableOf, UNUSABLE } from '../score-table.js';
 import { commonEffect } from './common-effect.js';
 import { colocationsOf, colocationsWithThis, influences } from './lists.js';
+import { Walk } from './walk.js';
+
+type WalkOptions = Omit<ColocatedScoreOptions, 'walk'>;
 
 /** Pacemaker uses C floats, and their rounding is visible in scores. */
 const { fround } = Math;
@@ -60,10 +63,12 @@ function followColocations(
   options: ColocatedScoreOptions,
 ): void {
   for (const next of options.thisWith ? colocationsOf(source) : colocationsWithThis(source)) {
+    if (options.walk.cuts(factor)) return;
     if (!options.thisWith && !influences(next)) continue;
     const other = options.thisWith ? next.primary : next.dependent;
     const attenuated = fround(fround(factor * fround(next.score)) / INFINITY_SCORE);
-    kindOf(other).addScores(other, target, work, next, attenuated, options);
+    if (options.walk.takes(next, other, attenuated))
+      kindOf(other).addScores(other, target, work, next, attenuated, options);
   }
 }
 
@@ -176,12 +181,7 @@ export function addDependent(colocation: Colocation, primary: Resource): void {
 }
 
 /** Add another resource's scores to those of a resource. */
-export function addTo(
-  resource: Resource,
-  other: Resource,
-  colocation: Colocation,
-  options: ColocatedScoreOptions,
-): void {
+export function addTo(resource: Resource, other: Resource, colocation: Colocation, options: WalkOptions): void {
   const table = tableOf(resource.cluster, resource.candidates);
   const unchanged = table.scores;
   addToTable(table, resource, other, colocation, options);
@@ -198,15 +198,15 @@ export function addToTable(
   resource: Resource,
   other: Resource,
   colocation: Colocation,
-  options: ColocatedScoreOptions,
+  options: WalkOptions,
 ): void {
   const { addScores } = kindOf(other);
   const factor = factorOf(colocation);
   const effect = commonEffect(resource, colocation, (effect) => {
     const record = { ...tableOf(resource.cluster, resource.candidates), effect };
-    addScores(other, resource, record, colocation, factor, { active: true });
+    addScores(other, resource, record, colocation, factor, { active: true, walk: new Walk(resource) });
   });
   const sums = effect?.addedTo(table);
   if (sums) table.scores = sums;
-  else addScores(other, resource, table, colocation, factor, options);
+  else addScores(other, resource, table, colocation, factor, { ...options, walk: new Walk(resource) });
 }
