@@ -83,7 +83,7 @@ export class Transaction<Staged extends Edits = Edits> {
       throw error;
     };
     const route = await routeFor(writer, change, settings, review).catch(fail);
-    const version = await commit(route, review).catch(fail);
+    const version = await commit(route, review, settings.removal?.waiter).catch(fail);
     if (version) reviewer.written?.(version);
     const warnings = (await change.committed?.(version, settings)) ?? [];
     const reverts = version && client.backend === 'live' && change.edits.claims?.some((claim) => claim.reverts);

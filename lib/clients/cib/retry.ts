@@ -8,10 +8,20 @@ import { CibError } from '../../../cib/result/error.js';
  */
 const MAX_ATTEMPTS = 1000;
 
+/** A slow command would take many minutes for those. It may go on for this long after its first few attempts. */
+const QUIET_ATTEMPTS = 10;
+const MAX_SECONDS = 120;
+
+export interface Onlooker {
+  now(): Date;
+  /** Writes a line to standard error. */
+  readonly warn?: ((text: string) => void) | undefined;
+}
+
 /** Never retried, because nested retry loops would multiply the attempts. */
 class AttemptsExhausted extends CibError {
-  constructor() {
-    super('old_data', `the CIB changed during each of ${MAX_ATTEMPTS} attempts; nothing was changed`);
+  constructor(attempts: number) {
+    super('old_data', `the CIB changed during each of ${attempts} attempts; nothing was changed`);
   }
 }
 
@@ -31,13 +41,16 @@ function explainsRefusal(read: Version, now: Version, { code }: CibError): boole
  * Read the CIB, prepare a write and perform it. All three are repeated only if the write is refused and the CIB has
  * changed since it was read. Any other refusal would recur, and is thrown as it is.
  * @param prepare returns the write. Its own errors are never retried.
+ * @param onlooker is told of a long series of attempts, which then ends in time
  */
 export async function retrying<Read extends { readonly version: Version }, Result>(
   read: () => Promise<Read>,
   prepare: (current: Read) => Promise<() => Promise<Result>>,
+  onlooker?: Onlooker,
 ): Promise<Result> {
+  let deadline = Infinity;
   let current = await read();
-  for (let attempts = 0; attempts < MAX_ATTEMPTS; attempts++) {
+  for (let attempts = 1; ; attempts++) {
     const write = await prepare(current);
     try {
       return await write();
@@ -47,8 +60,12 @@ export async function retrying<Read extends { readonly version: Version }, Resul
       current = await read();
       if (!explainsRefusal(version, current.version, error)) throw error;
     }
+    const now = onlooker?.now().getTime() ?? 0;
+    if (attempts === MAX_ATTEMPTS || now > deadline) throw new AttemptsExhausted(attempts);
+    if (attempts !== QUIET_ATTEMPTS || !onlooker) continue;
+    deadline = now + 1000 * MAX_SECONDS;
+    onlooker.warn?.(`Others keep changing the CIB; trying again for up to ${MAX_SECONDS} s.\n`);
   }
-  throw new AttemptsExhausted();
 }
 
 /** The error handler of a write whose XPath matches only the state that was read. */

@@ -46,17 +46,25 @@ function lastChangesIn(root: Element, entries: readonly JournalEntry[]): Journal
   });
 }
 
+/** An edit that raises the epoch also resets `num_updates`. */
+const hasOwnEpoch = (root: Element): boolean => Number(root.get('num_updates')) > 0;
+
 function configurationOfRoot(journal: Journal, root: Element): Element | undefined {
   const fitting = lastChangesIn(root, journal.entries);
-  // An edit that raises the epoch also resets `num_updates`.
-  const isExact = Number(root.get('num_updates')) > 0;
-  const exact = fitting.filter(({ to }) => isExact && to.epoch === Number(root.get('epoch')));
+  const exact = fitting.filter(({ to }) => hasOwnEpoch(root) && to.epoch === Number(root.get('epoch')));
   const [only, other] = exact.length > 0 ? exact : fitting;
   return only && !other ? tryOrUndefined(() => configurationAt(journal, revisionOf(only.to))) : undefined;
 }
 
 /** The id of the base of an unmarked CIB. */
 export const idOfRevision = (cib: Element): string => `${cib.get('admin_epoch') ?? 0}.${cib.get('epoch') ?? 0}`;
+
+/** The revision before the change that led to a file's base, if the file states its epoch. */
+export function revisionBefore({ mark, root }: Exported): string | undefined {
+  const stated = mark?.revision ?? (root && hasOwnEpoch(root) ? idOfRevision(root) : '');
+  const [adminEpoch, epoch = 0] = stated.split('.').map(Number);
+  return epoch > 0 ? `${adminEpoch}.${epoch - 1}.0` : undefined;
+}
 
 /** @returns undefined unless the base is certain */
 export function baseOfFile(journal: Journal, { mark, root }: Exported): FileBase | undefined {

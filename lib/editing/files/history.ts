@@ -4,9 +4,10 @@ import type { ChangeOrigin } from '../../../cib/operations/request.js';
 import { addTo } from '../../../cib/order/lists.js';
 import { ignoreCibError, tryOrUndefined } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { CibClient, JournalEntry } from '../../clients/cib/client.js';
+import type { CibClient, HistoryRange, JournalEntry } from '../../clients/cib/client.js';
 import { patchsetIds } from '../journal/changed-ids.js';
 import { type Journal, readJournal, revisionOf, rewind } from '../journal/past.js';
+import { baseOfFile, type Exported, revisionBefore } from './base.js';
 import { type Claim, claimantOf } from './claims.js';
 import { COMMAND, originsOf } from './origins.js';
 import { formerIds, nameWith } from './renamed.js';
@@ -15,9 +16,21 @@ import { changedValues, changesBetween, topLevelOf, type ValueChange, valuesOf }
 /** Only a base is looked for further back. */
 export const RECENT_CHANGES = 1000;
 
-/** Undefined for a CIB file or a shadow copy, and if ACLs hide the history. */
-export const journalFor = (client: CibClient, needsBase: boolean): Promise<Journal | undefined> =>
-  readJournal(client, { configuration: true, ...(!needsBase && { last: RECENT_CHANGES }) }).catch(ignoreCibError);
+/**
+ * The changes since a file's export, or the recent ones if its base is unknown.
+ * @returns undefined for a CIB file or a shadow copy, and if ACLs hide the history
+ */
+export async function journalFor(client: CibClient, file: Exported = {}): Promise<Journal | undefined> {
+  const read = (range: HistoryRange): Promise<Journal | undefined> =>
+    readJournal(client, { configuration: true, ...range }).catch(ignoreCibError);
+  const since = revisionBefore(file);
+  if (since !== undefined) {
+    const journal = await read({ since });
+    if (!journal || baseOfFile(journal, file)) return journal;
+  }
+  // An edit has raised the epoch, so only the time of the last change can tell the base.
+  return read(!file.mark && file.root?.has('cib-last-written') ? {} : { last: RECENT_CHANGES });
+}
 
 export interface History extends Journal {
   /** The configuration with the edits that are not in the cluster yet, which count as its latest change. */

@@ -90,7 +90,7 @@ const hasResources = (cib: Element): boolean => objectsOf(cib).some(({ kind }) =
 export async function pushOf(client: CibClient, file: PushedFile, now: () => Date): Promise<Push | undefined> {
   const { request, name, mark, place, exported } = file;
   const root = request.input?.name === 'cib' ? request.input : undefined;
-  const journal = await journalFor(client, mark !== undefined || root?.has('cib-last-written') === true);
+  const journal = await journalFor(client, { mark, root });
   if (!journal) return undefined;
   const current = journal.cib;
   const rule = versionRule(request, current);

@@ -104,9 +104,11 @@ export async function readJournal(
   if (!cluster) throw noHistory(client);
   const current = (cluster === client && known) || (await queryCib(cluster));
   const entries = (await cluster.history(range)).map((entry) => maskedEntry(entry, secret));
-  // Changes may have been made between the two requests.
-  const last = entries.findLastIndex(({ from }) => revisionOf(from) === revisionIn(current));
-  const isNewest = entries.slice(last + 1).every(({ to }) => revisionOf(to) !== revisionIn(current));
+  // The configuration may have changed between the two requests, after any number of changes of the status.
+  const isCurrent = ({ adminEpoch, epoch }: JournalEntry['to']): boolean =>
+    revisionIn(current).startsWith(`${adminEpoch}.${epoch}.`);
+  const last = entries.findLastIndex(({ from, to }) => isCurrent(from) && !isCurrent(to));
+  const isNewest = !entries.slice(last + 1).some(({ to }) => isCurrent(to));
   const cib = configurationOf(current).clone();
   cib.append(new Element('status'));
   return { cib, entries: last >= 0 && isNewest ? entries.slice(0, last) : entries };

@@ -4,7 +4,7 @@
  */
 
 import type { Version } from '../../../cib/operations/request.js';
-import { retrying } from '../../clients/cib/retry.js';
+import { type Onlooker, retrying } from '../../clients/cib/retry.js';
 import type { Review } from './review.js';
 import type { Reading, Route, Write } from './route.js';
 
@@ -12,8 +12,8 @@ import type { Reading, Route, Write } from './route.js';
  * @returns the version after the write, or undefined if there was nothing to write
  * @throws CibError with nothing changed
  */
-export function commit(route: Route, review: Review): Promise<Version | undefined> {
-  return route.during(() => retrying(route.read, (reading) => prepare(route, review, reading)));
+export function commit(route: Route, review: Review, onlooker?: Onlooker): Promise<Version | undefined> {
+  return route.during(() => retrying(route.read, (reading) => prepare(route, review, reading), onlooker));
 }
 
 async function prepare(route: Route, review: Review, reading: Reading): Promise<Write> {

@@ -1,15 +1,15 @@
 /** What the cluster's history says about the files of a session. */
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { type History, type Journal, journalFor, type Reverts } from '../../../lib/editing/journal.js';
+import { type History, type Journal, journalFor, type Mark, type Reverts } from '../../../lib/editing/journal.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { cancelled, isInteractive } from '../../change/review.js';
 import type { Session } from '../../session.js';
 import { readShadow, withCluster } from '../cib/shadow.js';
 
 /** A shadow copy has no history of its own, but its commit goes to the cluster. */
-export async function journalOf(session: Session, needsBase = false): Promise<Journal | undefined> {
-  if (!session.env['CIB_shadow']) return journalFor(await session.cib(), needsBase);
-  return withCluster(session, (client) => journalFor(client, needsBase)).catch(ignoreCibError);
+export async function journalOf(session: Session, mark?: Mark): Promise<Journal | undefined> {
+  if (!session.env['CIB_shadow']) return journalFor(await session.cib(), { mark });
+  return withCluster(session, (client) => journalFor(client, { mark })).catch(ignoreCibError);
 }
 
 /** The journal, followed by the edits of the shadow copy and those that are staged now. */

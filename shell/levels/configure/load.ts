@@ -88,7 +88,7 @@ async function stage(session: Session, workspace: Workspace, load: Load, text: s
   const mark = markIn(text);
   // A configuration without resources, as after `erase`, has nothing to merge with the file.
   const overwrites = resolution === 'overwrite' || workspace.ofKind(PRIMITIVE.name).length === 0;
-  const journal = overwrites && !mark ? undefined : await journalOf(session, mark !== undefined);
+  const journal = overwrites && !mark ? undefined : await journalOf(session, mark);
   const history = await historyOf(session, workspace, journal);
   const base = mark && journal && baseOfFile(journal, { mark });
   const place = placeOfFile(session.env, file);

@@ -17,6 +17,8 @@ import {
   droppedChanges,
   droppedConfiguration,
   failedRollbacks,
+  journalFor,
+  markFor,
   pastChanges,
   readJournal,
   renamesAcross,
@@ -197,6 +199,33 @@ t.test('changes that are made while the history is read are left out, also if th
     };
     t.equal((await readJournal({ ...client, history } as LiveClient)).entries.length, earlier);
   }
+});
+
+t.test('they are also left out if the status has changed first', async (t) => {
+  const { client, run } = await after(t.testdir(), ...CHANGES.slice(0, 1));
+  const history: LiveClient['history'] = async (range) => {
+    await client.call({ operation: 'create', section: 'status', input: new Element('node_state', { id: '7' }) });
+    await run('configure primitive late lsb:late');
+    return client.history(range);
+  };
+  const { entries } = await readJournal({ ...client, history } as LiveClient, { configuration: true });
+  t.same(
+    entries.map(({ to }) => revisionOf(to)),
+    ['0.2.0'],
+  );
+});
+
+t.test('the journal for a marked file begins at its export', async (t) => {
+  const { client, run } = await after(t.testdir(), ...CHANGES.slice(0, 3));
+  const mark = markFor((await readJournal(client)).cib, 'saved');
+  await run('configure primitive late lsb:late');
+  const epochs = async (file = {}) => (await journalFor(client, file))?.entries.map(({ to }) => to.epoch);
+  t.same(await epochs({ mark }), [4, 5]);
+  t.same(
+    await epochs({ mark: { ...mark, id: 'foreign' } }),
+    await epochs(),
+    'without a base, the recent changes count',
+  );
 });
 
 t.test('the history follows a recursive rename, and shows the pattern that it rewrote', async (t) => {

@@ -52,6 +52,25 @@ t.test('a write outlasts a burst of other writes, but not an endless stream', as
   t.match(await writeTo(refusing(Infinity, 'old_data', commits)), /1000 attempts; nothing was changed/);
 });
 
+t.test('a command that keeps trying says so, and ends', async (t) => {
+  for (const [refusals, lines, outcome] of [
+    [9, 0, /^written$/],
+    [30, 1, /^written$/],
+    [Infinity, 1, /each of 35 attempts; nothing was changed/],
+  ] as const) {
+    const cib = refusing(refusals, 'old_data', commits);
+    const said: string[] = [];
+    const onlooker = { now: () => new Date(5000 * cib.writes), warn: (text: string) => said.push(text) };
+    const written = retrying(
+      async () => ({ version: cib.version }),
+      async () => cib.write,
+      onlooker,
+    );
+    t.match(await written.catch(({ message }: Error) => message), outcome);
+    t.equal(said.length, lines);
+  }
+});
+
 t.test('a change that does not fit the CIB that was read fails at once', async (t) => {
   let epoch = 0;
   const read = async () => ({ version: { adminEpoch: 0, epoch: ++epoch, numUpdates: 0 } });
