@@ -3,6 +3,7 @@ import type { Access } from '../operations/environment.js';
 import type { Origin } from '../operations/request.js';
 import { isTrue } from '../options/boolean.js';
 import { configuredOptions } from '../options/read.js';
+import type { Reading } from '../options/secrets.js';
 import { CibError } from '../result/error.js';
 import { loadEngine } from '../xpath/select.js';
 import { needsAcl, unpackAcl } from './acl.js';
@@ -13,6 +14,7 @@ import { Marks } from './marks.js';
 
 interface AccessOptions {
   readonly trace?: Trace;
+  readonly reading?: Reading;
 }
 
 /**
@@ -39,13 +41,13 @@ export function permittedAccess(
   cib: Cib,
   user: string,
   groups: readonly string[],
-  { trace }: AccessOptions = {},
+  { trace, reading }: AccessOptions = {},
 ): Access {
   const acl = unpackAcl(cib.root, user, groups);
   const marks = new Marks(cib, acl);
   let view: View | undefined;
   const getView = (): View => {
-    view ??= new View(cib.root, marks);
+    view ??= new View(cib.root, marks, reading);
     return view;
   };
   return {

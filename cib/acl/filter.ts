@@ -1,3 +1,4 @@
+import type { Reading } from '../options/secrets.js';
 import { Element, type Node } from '../xml/element.js';
 import { type Match, select } from '../xpath/select.js';
 import { unpackAcl } from './acl.js';
@@ -10,9 +11,9 @@ export class View {
   /** Undefined if nothing is readable. */
   readonly root: Element | undefined;
 
-  constructor(root: Element, marks: Marks) {
+  constructor(root: Element, marks: Marks, reading?: Reading) {
     this.root = this.copy(root, marks, false);
-    if (this.root) maskPasswords(this.root, (copy) => marks.may(this.originals.get(copy) as Element, 'write'));
+    if (this.root) maskPasswords(this.root, (copy) => marks.may(this.originals.get(copy) as Element, 'write'), reading);
   }
 
   /**

@@ -1,19 +1,27 @@
 /** Under ACLs, a user who may not write a password reads a mask. */
-import { type Field, fieldsOf, maskedValue, SECRET, SECRET_NAMES, WITHHELD_DIGEST } from '../options/secrets.js';
+import {
+  type Field,
+  fieldsOf,
+  maskedValue,
+  namesIn,
+  type Reading,
+  SECRET,
+  WITHHELD_DIGEST,
+} from '../options/secrets.js';
 import type { Element } from '../xml/element.js';
 
 /** What such a user reads in place of a value. */
-export const restrictedValue = (name: string, value: string): string =>
-  value === '' || value === SECRET ? value : maskedValue(name, value, SECRET_NAMES);
+export const restrictedValue = (name: string, value: string, reading?: Reading): string =>
+  value === '' || value === SECRET ? value : maskedValue(name, value, namesIn(reading), reading);
 
 /** Changes the copy that the user will read. */
-export function maskPasswords(view: Element, mayWrite: (element: Element) => boolean): void {
+export function maskPasswords(view: Element, mayWrite: (element: Element) => boolean, reading?: Reading): void {
   const states = view.child('status')?.elements('node_state') ?? [];
   const parts = [view.child('configuration'), ...states.map((state) => state.child('transient_attributes'))];
   const fields = parts
-    .flatMap((part) => (part ? fieldsOf(part, (name, value) => restrictedValue(name, value) !== value) : []))
+    .flatMap((part) => (part ? fieldsOf(part, (name, value) => restrictedValue(name, value, reading) !== value) : []))
     .filter(({ element }) => !mayWrite(element));
-  for (const { name, value, set } of fields) set(restrictedValue(name, value));
+  for (const { name, value, set } of fields) set(restrictedValue(name, value, reading));
   const names = maskedParameters(view, fields);
   for (const state of names.size > 0 ? states : [])
     for (const history of state.child('lrm')?.child('lrm_resources')?.elements() ?? [])

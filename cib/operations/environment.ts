@@ -1,6 +1,7 @@
 import type { Budget } from '../document/budget.js';
 import type { Cib } from '../document/cib.js';
 import type { Editor } from '../document/editor.js';
+import type { Reading } from '../options/secrets.js';
 import type { CibError } from '../result/error.js';
 import type { Element } from '../xml/element.js';
 import type { Match } from '../xpath/select.js';
@@ -13,6 +14,8 @@ import type { Origin, Request } from './request.js';
 export interface PerformEnv {
   /** Milliseconds since 1970-01-01 UTC, for `cib-last-written`. */
   readonly now: number;
+  /** Which passwords a mask may stand for. */
+  readonly reading?: Reading;
   /** Reject a CIB whose feature set is newer than ours. Files are not checked. */
   readonly checkFeatureSet?: boolean;
   /**

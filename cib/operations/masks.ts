@@ -5,11 +5,11 @@ import {
   fieldsOf,
   HIDDEN,
   hasEditedMask,
-  hasMaskedPart,
+  hasMask,
   MASK,
   RECIPIENT,
+  type Reading,
   replaceSecretParts,
-  SECRET_NAMES,
   type SecretPart,
   secretParts,
   WITHHELD_DIGEST,
@@ -20,14 +20,14 @@ import type { Element } from '../xml/element.js';
 
 const isMasked = (value: string): boolean => value === WITHHELD_DIGEST || (value.includes(HIDDEN) && MASK.test(value));
 
-const hasMask = ({ flat }: Element): boolean => flat.some(isMasked);
+const isWrittenMasked = ({ flat }: Element): boolean => flat.some(isMasked);
 
 /** The elements that the edits have given a mask. */
 function maskedBy(editor: Editor): Element[] {
   const { modified, created } = editor.changes();
-  const found = [...modified.keys()].filter(hasMask);
+  const found = [...modified.keys()].filter(isWrittenMasked);
   for (const node of created)
-    if (node.kind === 'element' && node.some(hasMask)) found.push(...[...node.walk()].filter(hasMask));
+    if (node.kind === 'element' && node.some(isWrittenMasked)) found.push(...[...node.walk()].filter(isWrittenMasked));
   return found;
 }
 
@@ -56,7 +56,7 @@ function storedValuesIn(root: Element): (field: Field) => string[] {
  * A mask for which the CIB had no value is stored as it is.
  * @throws CibError `EINVAL` if a mask could stand for several values
  */
-export function keepMaskedValues(editor: Editor): void {
+export function keepMaskedValues(editor: Editor, reading?: Reading): void {
   const elements = maskedBy(editor);
   if (elements.length === 0) return;
   // In the copy, a removed element has its parent again.
@@ -64,7 +64,7 @@ export function keepMaskedValues(editor: Editor): void {
   for (const element of elements) {
     for (const own of fieldsOf(element.cloneShallow(), (_, value) => isMasked(value))) {
       const field = { ...own, element };
-      const kept = new Set(storedValues(field).map((value) => restored(field, value)));
+      const kept = new Set(storedValues(field).map((value) => restored(field, value, reading)));
       if (kept.size > 1 || kept.has(undefined)) throw ambiguity(field);
       for (const value of kept) editor.setAttribute(element, field.attribute, value as string);
     }
@@ -74,17 +74,15 @@ export function keepMaskedValues(editor: Editor): void {
 const countMasks = (value: string): number => value.split(MASK).length - 1;
 
 /** The passwords in `after` that would be stored as a mask, or an edited one, since `before` has no value to keep. */
-export function masksWithoutValue(before: Element, after: Element): Field[] {
-  const isMask = (name: string, value: string): boolean =>
-    name !== '' &&
-    (value === HIDDEN ? SECRET_NAMES.test(name) : hasMaskedPart(name, value) || hasEditedMask(name, value));
-  const masks = fieldsOf(after, isMask);
+export function masksWithoutValue(before: Element, after: Element, reading?: Reading): Field[] {
+  const masks = fieldsOf(after, (name, value) => name !== '' && hasMask(name, value));
   if (masks.length === 0) return masks;
   const storedValues = storedValuesIn(before);
   const isKept = (field: Field, stored: string): boolean =>
     field.value === stored ||
     // The CIB manager refuses an ambiguous mask itself.
-    (!hasEditedMask(field.name, field.value) && countMasks(restored(field, stored) ?? '') <= countMasks(stored));
+    (!hasEditedMask(field.name, field.value) &&
+      countMasks(restored(field, stored, reading) ?? '') <= countMasks(stored));
   return masks.filter((field) => !storedValues(field).some((stored) => isKept(field, stored)));
 }
 
@@ -95,11 +93,11 @@ const ambiguity = ({ element, name, attribute }: Field): CibError =>
   );
 
 /** @returns undefined if a masked part has no single original */
-function restored({ name, value, attribute }: Field, stored: string): string | undefined {
+function restored({ name, value, attribute }: Field, stored: string, reading?: Reading): string | undefined {
   if (value === WITHHELD_DIGEST) return attribute.endsWith('digest') ? stored : value;
   if (value === HIDDEN) return name === '' && attribute !== 'value' ? value : stored;
-  if (value === stored || value === withMaskedParts(name, stored)) return stored;
-  const parts = secretParts(name, stored);
+  if (value === stored || value === withMaskedParts(name, stored, reading)) return stored;
+  const parts = secretParts(name, stored, reading);
   let isAmbiguous = false;
   const original = ({ label, text }: SecretPart): string => {
     if (parts.length === 0 || !MASK.test(text)) return text;
@@ -107,6 +105,6 @@ function restored({ name, value, attribute }: Field, stored: string): string | u
     isAmbiguous ||= first === undefined || others.length > 0;
     return text.replace(MASK, () => first ?? '');
   };
-  const result = replaceSecretParts(name, value, original);
+  const result = replaceSecretParts(name, value, original, reading);
   return isAmbiguous ? undefined : result;
 }

@@ -91,7 +91,7 @@ function change(
   };
   const check = () => {
     cib.budget = undefined;
-    if (editor.dirty && (editor.changesConfiguration || access)) keepMaskedValues(editor);
+    if (editor.dirty && (editor.changesConfiguration || access)) keepMaskedValues(editor, env.reading);
     access?.check(editor);
     if (!editor.dirty) return undefined;
     // Even edits that cancel out would increment the version, and could start a trial.

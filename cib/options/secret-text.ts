@@ -64,7 +64,10 @@ const spellingsOf = (text: string): string[] => [
 const splitsWord = (text: string, at: number): boolean =>
   at > 0 && INSIDE_WORD.test(text.slice(at - 1, at + 1)) && !COLOUR_END.test(text.slice(Math.max(at - 16, 0), at));
 
-const isWholeWord = ({ text, start, end }: Match): boolean => !splitsWord(text, start) && !splitsWord(text, end);
+/** An option such as `-p` may be attached. */
+const isWholeWord = ({ text, start, end, spelling }: Match): boolean =>
+  !splitsWord(text, end) &&
+  (!splitsWord(text, start) || [...spelling.labels].some((label) => label[0] === '-' && text.endsWith(label, start)));
 
 const isNoCoincidence = ({ text, start, end }: Match): boolean =>
   end - start >= MIN_DISTINCT_LENGTH || !/\w/.test(text.charAt(start - 1) + text.charAt(end));

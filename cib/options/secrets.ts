@@ -24,8 +24,13 @@ const SECRET_WORDS =
 /** Node attributes whose names contain the ID of a resource, and parameters that only locate a secret. */
 const HARMLESS = /(?:master|fail-count|last-failure)-(?!passw(?:or)?d$)|.*[_-](?:file|path|dir|script)$/;
 
+const namesWith = (words: string): RegExp => new RegExp(`^passw|^(?!${HARMLESS.source}).*(?:${words})`, 'i');
+const FORMER_NAMES = namesWith(SECRET_WORDS.source);
+
 /** Names whose whole value is a secret. */
-export const SECRET_NAMES = new RegExp(`^passw|^(?!${HARMLESS.source}).*(?:${SECRET_WORDS.source})`, 'i');
+export const SECRET_NAMES = namesWith(`${SECRET_WORDS.source}|(?:routing|integration|service)[_-]?key$`);
+
+export const namesIn = (reading?: Reading): RegExp => (reading === 'former' ? FORMER_NAMES : SECRET_NAMES);
 
 export const secretNamesWith = (patterns: readonly RegExp[]): RegExp =>
   new RegExp([SECRET_NAMES, ...patterns].map(({ source }) => source).join('|'), 'i');
@@ -53,6 +58,11 @@ export const RECIPIENT = 'recipient';
 /** A URL under such a name is a webhook, whose path or query is often its only credential. */
 const WEBHOOK_PARAMETER = /recipient$|hook/i;
 const URL_PATH = /:\/\/(?:[^\s/?]*@)?([^\s/?@]+[/?])([^\s"']+)/g;
+const WEB_URL = /\bhttps?:\/\/(?:([^\s/?@]*)@)?([^\s/?@"']+[/?]?)([^\s"']*)/g;
+/** A generated key, unlike words with numbers, has a long run without separators, or is a UUID. A mask stands for one. */
+const TOKEN = /(?=[a-z]{0,15}\d)(?=\d{0,15}[a-z])[a-z\d]{16}|[\da-f]{8}(?:-[\da-f]{4}){4}|\*{6}/i;
+const CURL_USER =
+  /(?<!\S)(?:-[A-Za-z]{0,8}[uU]|--(?:proxy-)?user)[ \t]*(?:"([^":]*:)([^"]+)|'([^':]*:)([^']+)|([^\s:]*:)(\S+))/g;
 /** The command line of a database client, or a list of options that names a user. */
 const CLIENT_OPTIONS =
   /(?<![\w.-])(?:mysql|maria|mongo|mydumper|myloader|xtrabackup|innobackupex)[\w.-]*[ \t](?:"[^"]*"|'[^']*'|[^;&|\n])*|^\s*(?=-)(?=(?:.*\s)?--?u).*/g;
@@ -125,18 +135,43 @@ function unnamedParts(name: string, value: string): SecretPart[] {
   ];
 }
 
+/** The tokens in any web address: its user, a segment of its path, or a value of its query. */
+function urlParts(value: string): SecretPart[] {
+  return [...value.matchAll(WEB_URL)].flatMap(({ 0: url, 1: user = '', 2: label = '', 3: path = '', index }) => {
+    const start = index + url.length - path.length;
+    const inPath = /hook/i.test(label)
+      ? [...path.matchAll(/.+/g)]
+      : [...path.matchAll(/[^/?&=#]+/g)].filter(([text]) => TOKEN.test(text));
+    const isUserToken = !user.includes(':') && TOKEN.test(user);
+    return [
+      ...(isUserToken ? [{ label: '://', start: start - label.length - user.length - 1, text: user }] : []),
+      ...inPath.map(({ 0: text, index: at }) => ({ label, start: start + at, text })),
+    ];
+  });
+}
+
+/** The password of `curl -u`. */
+function curlParts(name: string, value: string): SecretPart[] {
+  const from = /curl/i.test(name) ? 0 : value.search(/\bcurl\s/);
+  return [...(from < 0 ? [] : value.matchAll(CURL_USER))].flatMap((match) => {
+    const [label = '', text = ''] = match.slice(1).filter(Boolean);
+    return match.index < from ? [] : { label, start: match.index + match[0].length - text.length, text };
+  });
+}
+
 /**
  * Where secrets are looked for. Every replica of the CIB must find the same ones in a value, so a further kind needs a
- * new protocol version.
+ * new protocol version. Those of protocol 6 use the `former` reading.
  */
-export type Reading = 'value' | 'message';
+export type Reading = 'value' | 'message' | 'former';
 
 /** The secrets in a URL, connection string, option list or command line, in order. */
 export function secretParts(name: string, value: string, reading: Reading = 'value'): SecretPart[] {
   if (!MAY_HAVE_PARTS.test(value)) return [];
   const isMessage = reading === 'message';
+  const names = namesIn(reading);
   const [, label = '', rest] = (!isMessage && SINGLE_ASSIGNMENT.exec(value)) || [];
-  if (rest !== undefined && SECRET_NAMES.test(label)) return [{ label, start: label.length + 1, text: rest }];
+  if (rest !== undefined && names.test(label)) return [{ label, start: label.length + 1, text: rest }];
   const credentials = [...value.matchAll(CREDENTIALS)].map((match) => {
     const [label = '', text = ''] = match.slice(1).filter(Boolean);
     return { label, start: match.index + label.length, text };
@@ -145,11 +180,12 @@ export function secretParts(name: string, value: string, reading: Reading = 'val
     ...labelledParts(
       value,
       LABEL,
-      (label, index) => SECRET_NAMES.test(label) && !(isMessage && matchAt(FALSE_LABEL, value, index)),
+      (label, index) => names.test(label) && !(isMessage && matchAt(FALSE_LABEL, value, index)),
     ),
     ...(SNMP_PARAMETER.test(name) ? labelledParts(value, SNMP_OPTION, () => true) : []),
     ...credentials,
     ...unnamedParts(name, value),
+    ...(reading === 'former' ? [] : [...urlParts(value), ...curlParts(name, value)]),
   ];
   const parts: SecretPart[] = [];
   for (const part of found.sort((a, b) => a.start - b.start)) {
@@ -191,17 +227,22 @@ const isEditedMask = (text: string): boolean => text.length > 3 && !MASK.test(te
 export const hasEditedMask = (name: string, value: string): boolean =>
   value.includes('**') && secretsOf(name, value, SECRET_NAMES).some(({ text }) => isEditedMask(text));
 
+/** Whether the value would make a mask, edited or not, a password or a part of one. */
+export const hasMask = (name: string, value: string): boolean =>
+  hasMaskedPart(name, value) || hasEditedMask(name, value) || (isWholeSecret(name, SECRET_NAMES) && MASK.test(value));
+
 export const editedMaskProblem = (name: string): string =>
   `${name}: the mask ${HIDDEN} was edited; leave it as it is, or type the whole password`;
 
-export const withMaskedParts = (name: string, value: string): string => replaceSecretParts(name, value, () => HIDDEN);
+export const withMaskedParts = (name: string, value: string, reading?: Reading): string =>
+  replaceSecretParts(name, value, () => HIDDEN, reading);
 
 const isWholeSecret = (name: string, secret: RegExp): boolean => name !== '' && secret.test(name);
 
 /** @param secret the names whose whole value is masked; undefined turns masking off */
-export function maskedValue(name: string, value: string, secret: RegExp | undefined): string {
+export function maskedValue(name: string, value: string, secret: RegExp | undefined, reading?: Reading): string {
   if (!secret) return value;
-  return isWholeSecret(name, secret) ? HIDDEN : withMaskedParts(name, value);
+  return isWholeSecret(name, secret) ? HIDDEN : withMaskedParts(name, value, reading);
 }
 
 /** The secrets that `maskedValue` would replace, so that they can be found in other text. */
@@ -263,9 +304,9 @@ export function fieldsOf(
 export const secretFields = (root: Element, secret: RegExp | undefined): Field[] =>
   secret ? fieldsOf(root, (name, value) => maskedValue(name, value, secret) !== value) : [];
 
-export function maskedCopy<Kind extends Node>(node: Kind, secret: RegExp | undefined): Kind {
+export function maskedCopy<Kind extends Node>(node: Kind, secret: RegExp | undefined, reading?: Reading): Kind {
   const copy = node.clone();
-  if (copy.kind !== 'element') copy.text = maskedValue('', copy.text, secret);
-  else for (const { name, value, set } of secretFields(copy, secret)) set(maskedValue(name, value, secret));
+  if (copy.kind !== 'element') copy.text = maskedValue('', copy.text, secret, reading);
+  else for (const { name, value, set } of secretFields(copy, secret)) set(maskedValue(name, value, secret, reading));
   return copy as Kind;
 }

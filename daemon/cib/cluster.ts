@@ -14,7 +14,7 @@ import {
 } from '../../lib/clients/membership/membership.js';
 import { type Agreement, MessageGroup } from '../../lib/clients/membership/messages.js';
 import type { Log } from '../../lib/os/logging/log.js';
-import { CAPABILITY_MARKS, TEMPORARIES_PROTOCOL } from '../../lib/os/previous-release.js';
+import { CAPABILITY_MARKS, OWN_PROTOCOL } from '../../lib/os/previous-release.js';
 import { STORE_TIMEOUT_TICKS } from './acknowledgements.js';
 import {
   type DocumentState,
@@ -70,9 +70,9 @@ type PerformEffect = Extract<ReplicationEffect<Update>, { kind: 'perform' }>;
 
 /** The driver of the `Replication` state machine. */
 class ClusterOrdering implements Ordering {
-  /** Changes from local clients that await delivery, by update number. */
   /** The updates that were sent while a member had the previous release. */
   private readonly ofPreviousRelease = new WeakSet<Update>();
+  /** Changes from local clients that await delivery, by update number. */
   private readonly localJobs = new Map<number, Job>();
   private members: readonly GroupMember[] = [];
   private configured: readonly Member[] = [];
@@ -231,7 +231,7 @@ class ClusterOrdering implements Ordering {
         void joining.then(() => this.step({ kind: 'changed', members, joined }));
       },
       received: (message, from, version) => {
-        if (message.kind === 'update' && version < TEMPORARIES_PROTOCOL) this.ofPreviousRelease.add(message.update);
+        if (message.kind === 'update' && version < OWN_PROTOCOL) this.ofPreviousRelease.add(message.update);
         void joining.then(() => this.step({ kind: 'received', message, from }));
       },
       agreed: this.agreed,
@@ -308,7 +308,7 @@ class ClusterOrdering implements Ordering {
   private entryOf({ kind: _, update, from, ...conditions }: PerformEffect): Entry {
     const isOwn = from.node === this.self.node && from.pid === this.self.pid;
     const job = (isOwn && this.removeLocalJob(update)) || readUpdate(update, this.log);
-    return { kind: 'request', job, sparesTemporaries: !this.ofPreviousRelease.has(update), ...conditions };
+    return { kind: 'request', job, hasPreviousRelease: this.ofPreviousRelease.has(update), ...conditions };
   }
 
   private removeLocalJob({ number }: Update): Job | undefined {

@@ -163,7 +163,7 @@ export class LiveDocument {
     secrets?: readonly StoredSecret[],
   ): Performed | Promise<Performed> {
     const done = (outcome: OperationOutput) => this.finishRequest(outcome, entry, secrets);
-    const environment = daemonEnvironment(this.validation, entry.job.now);
+    const environment = daemonEnvironment(this.validation, entry.job.now, entry.hasPreviousRelease);
     try {
       for (const { input } of request.requests ?? [request]) if (input?.children.length) ownStrings(input);
       // The check of quorum needs the edits, so `finishRequest` rolls a dry run back.
@@ -317,7 +317,7 @@ export class LiveDocument {
 
   /** The comparison is costly, so it is made only while an acceptance is unused. */
   private withTemporary(entry: RequestEntry, { edits }: OperationOutput): RequestEntry {
-    if (!edits?.changesConfiguration || !entry.sparesTemporaries || !usesAcceptance(this.rank, entry)) return entry;
+    if (!edits?.changesConfiguration || entry.hasPreviousRelease || !usesAcceptance(this.rank, entry)) return entry;
     return { ...entry, isTemporary: isTemporaryChange(edits.before().clone(), this.cib.root) };
   }
 

@@ -11,6 +11,7 @@ import { loadValidator, validateConfigured } from '../../cib/schema/validate.js'
 import { isKnown, type SchemaName, versionOf } from '../../cib/schema/versions.js';
 import { upgrade } from '../../cib/upgrade/upgrade.js';
 import type { Element, Node } from '../../cib/xml/element.js';
+import { PREVIOUS_READING } from '../../lib/os/previous-release.js';
 import { checkStorable } from './storable.js';
 
 /** Validates changes against the schema. Once the document is known to be valid, only edited elements are checked. */
@@ -81,13 +82,15 @@ function* changesOf(editor: Editor): Iterable<EditedElement> {
   for (const element of reordered) yield { element };
 }
 
-export function daemonEnvironment(validation: Validation, now: number): PerformEnv {
+export function daemonEnvironment(validation: Validation, now: number, hasPreviousRelease = false): PerformEnv {
+  const reading = hasPreviousRelease ? PREVIOUS_READING : 'value';
   return {
     now,
+    reading,
     checkFeatureSet: true,
     checkStorable,
     validate: (_, editor) => validation.check(editor),
-    access: (cib, origin) => (needsAcl(origin.user) ? accessOf(cib, origin, now) : undefined),
+    access: (cib, origin) => (needsAcl(origin.user) ? accessOf(cib, origin, now, { reading }) : undefined),
     upgrade: async (root, schema) => {
       const { root: upgraded, failure } = await upgrade(root, schema === undefined ? {} : { to: schema });
       return { root: upgraded, error: failure };

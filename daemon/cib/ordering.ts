@@ -39,9 +39,9 @@ export type Entry =
       readonly isProvisional?: boolean;
       /** The time of the acceptance that is in force. */
       readonly acceptedAt?: number | undefined;
-      /** No member lets a temporary change use that acceptance. */
-      readonly sparesTemporaries?: boolean;
-      /** The request has turned out to be such a change. */
+      /** A member runs the previous release, and all must perform the request as it does. */
+      readonly hasPreviousRelease?: boolean;
+      /** The request has turned out to be a temporary change. */
       readonly isTemporary?: boolean;
       /** A merge with another partition may undo the change. */
       readonly isDoubtful?: boolean;

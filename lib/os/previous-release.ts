@@ -24,5 +24,8 @@ export const PREVIOUS_FENCER_MARK = 'decidesRaces';
 /** In 0.10.0, this many steps of a race must fit into `priority-fencing-delay`. */
 export const PREVIOUS_PRIORITY_STEPS = 3;
 
-/** Below this protocol version, a hold or a temporary constraint uses an acceptance like any other change. */
-export const TEMPORARIES_PROTOCOL = 7;
+/** Below this protocol version, a temporary change uses an acceptance like any other, and fewer masks are restored. */
+export const OWN_PROTOCOL = 7;
+
+/** The passwords that 0.10.0 masks. Its CIB managers restore only those, and the marks of its files depend on them. */
+export const PREVIOUS_READING = 'former';

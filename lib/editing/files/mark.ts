@@ -1,8 +1,9 @@
 /** The mark by which an exported file names its base. */
 import { createHash, randomUUID } from 'node:crypto';
-import { maskedCopy, SECRET_NAMES } from '../../../cib/options/secrets.js';
+import { maskedCopy, namesIn, type Reading } from '../../../cib/options/secrets.js';
 import { clusterOptions } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { PREVIOUS_READING } from '../../os/previous-release.js';
 
 export interface Mark {
   /** `ADMIN_EPOCH.EPOCH` */
@@ -28,8 +29,8 @@ const contentOf = (element: Element): unknown[] => [
 
 const clusterDigest = (cib: Element): string => digest(clusterOptions(cib).usual('cluster-name') ?? '', 6);
 
-function contentDigest(cib: Element): string {
-  const masked = cib.elements('configuration').map((each) => contentOf(maskedCopy(each, SECRET_NAMES)));
+function contentDigest(cib: Element, reading?: Reading): string {
+  const masked = cib.elements('configuration').map((each) => contentOf(maskedCopy(each, namesIn(reading), reading)));
   return `${clusterDigest(cib)}-${digest(masked, 12)}`;
 }
 
@@ -40,7 +41,8 @@ export const markFor = (cib: Element, place: string | undefined): Mark => ({
 
 export const isOfCluster = ({ id }: Mark, cib: Element): boolean => id.startsWith(clusterDigest(cib));
 
-export const isOfContent = ({ id }: Mark, cib: Element): boolean => id.startsWith(contentDigest(cib));
+export const isOfContent = ({ id }: Mark, cib: Element): boolean =>
+  id.startsWith(contentDigest(cib)) || id.startsWith(contentDigest(cib, PREVIOUS_READING));
 
 /** Undefined also for a text that was put together from several exports. */
 export function markIn(text: string): Mark | undefined {

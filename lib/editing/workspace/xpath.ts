@@ -1,7 +1,7 @@
 /** Edits of a workspace by XPath. The XPath engine must be loaded. */
 
 import { MEMBERS } from '../../../cib/document/elements.js';
-import { fieldsOf, HIDDEN, hasMaskedPart } from '../../../cib/options/secrets.js';
+import { fieldsOf, HIDDEN, hasMask } from '../../../cib/options/secrets.js';
 import { deleteWithDependants } from '../../../cib/references/dependants.js';
 import { ownId } from '../../../cib/references/names.js';
 import { plainTree } from '../../../cib/references/tree.js';
@@ -64,7 +64,7 @@ export function setByXpath(workspace: Workspace, expression: string, attributes:
  * @throws CibError if the schema does not allow it there, or one of its ids is taken
  */
 export function addByXpath(workspace: Workspace, expression: string, element: Element): void {
-  if (fieldsOf(element, (name, value) => value === HIDDEN || hasMaskedPart(name, value)).length > 0)
+  if (fieldsOf(element, (name, value) => value === HIDDEN || hasMask(name, value)).length > 0)
     throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
   stage(workspace, (cib, editor) => {
     for (const parent of matchesOf(cib, expression)) {

@@ -1,4 +1,4 @@
-import { HIDDEN, hasMaskedPart } from '../../../cib/options/secrets.js';
+import { HIDDEN, hasMask } from '../../../cib/options/secrets.js';
 import { CibError } from '../../../cib/result/error.js';
 import { versionOf } from '../../../cib/schema/versions.js';
 import { Comment, Element, type Node } from '../../../cib/xml/element.js';
@@ -74,7 +74,7 @@ const GRAMMAR: Grammar<XpathRequest> = {
     const assignment = assignmentFor(expression);
     do {
       const [, name = '', value = ''] = reader.need(/([A-Za-z_][\w.-]*)=(.*)/s, 'Expected <name>=<value>', assignment);
-      if (value === HIDDEN || hasMaskedPart('', value))
+      if (value === HIDDEN || hasMask('', value))
         reader.fail('Expected the real value, not its placeholder', reader.at - 1);
       attributes.set(name, value);
     } while (!reader.done);

@@ -1,9 +1,10 @@
 import t from 'tap';
-import { HIDDEN, maskedValue, SECRET_NAMES, secretsOf } from '../../../cib/options/secrets.js';
+import { SecretSearch } from '../../../cib/options/secret-text.js';
+import { HIDDEN, maskedValue, namesIn, SECRET_NAMES, secretsOf } from '../../../cib/options/secrets.js';
 
 t.test('secret names', async (t) => {
   const secret =
-    'passwd db_password monpassword secret_key API_TOKEN test_pass erlang_cookie trap_community hexadecimal_kg';
+    'passwd db_password monpassword secret_key API_TOKEN test_pass erlang_cookie trap_community hexadecimal_kg routing_key';
   const plain = 'bypass erlang_cookie_file smb_passdb_backend master-secrets fail-count-passwd#start_0 token_timeout';
   t.same(
     `${secret} ${plain}`.split(' ').filter((name) => SECRET_NAMES.test(name)),
@@ -49,6 +50,13 @@ const VALUES = [
   '-p«x» -u root',
   'run --name mysql -p3306:3306 -p127.0.0.1:1:2/tcp db',
   'ssh -p22 -u',
+  'https://hooks.example/«T0/B0/x»',
+  'https://chat.example/api/12/«q7Zr-Kd83hsPwq0Lmx2Vb_a»/send?key=«0f3a9c1e77b24d5a8e60»&room=1',
+  'https://ping.example/«5bf66975-d4c7-4bf5-bcc8-b8d8a82ea278»',
+  'git fetch https://«ghp_a8Kd72hsPwq0Lmx2Vb9»@code.example/me/site.git',
+  'http://localhost:8080/server-status?auto http://repo/ubuntu-22.04-x86_64/applicationHealthCheckService',
+  'curl -fsu me:«x» http://a/ --proxy-user "me:«a b»"',
+  'podman run -u 10:10 tools curl --user me:«x»',
 ];
 
 t.test('only the secret part of a longer value is masked', async (t) => {
@@ -73,6 +81,21 @@ t.test('the path of a webhook is masked', async (t) => {
       t.equal(maskedValue(name, value, SECRET_NAMES), marked.replace(/«.*?»/g, HIDDEN));
   }
   t.equal(maskedValue('statusurl', 'http://a/status', SECRET_NAMES), 'http://a/status');
+});
+
+t.test('the former reading finds what 0.10.0 does', async (t) => {
+  for (const value of ['https://hooks.example/x', 'curl -u me:x', 'routing_key=x'])
+    t.equal(maskedValue('options', value, namesIn('former'), 'former'), value);
+});
+
+t.test('a message that repeats the input has none of its secrets', async (t) => {
+  for (const marked of VALUES.filter((each) => /«.{4,}»/.test(each) || /«x»/.test(each))) {
+    const value = marked.replace(/«(.*?)»/g, (_, text) => (text === 'x' ? 'MadeUp-1' : text));
+    const search = new SecretSearch();
+    const secrets = secretsOf('trap_options', value, SECRET_NAMES);
+    for (const secret of secrets) search.addInput(secret, secret.text, 'anywhere');
+    t.notMatch(search.inputIn(`Set value=${value}`), 'MadeUp-1', marked);
+  }
 });
 
 t.test('both readings of a single assignment are secrets', async (t) => {

@@ -1,5 +1,5 @@
 /** Checks the assignment or removal of one value. */
-import { editedMaskProblem, HIDDEN, hasEditedMask, hasMaskedPart } from '../../../../cib/options/secrets.js';
+import { editedMaskProblem, HIDDEN, hasEditedMask, hasMask } from '../../../../cib/options/secrets.js';
 import { CibError } from '../../../../cib/result/error.js';
 import { allowedValues } from '../../../../cib/schema/faults.js';
 import { isPlainSet, nameOfPair } from '../../../../cib/view/view.js';
@@ -32,9 +32,9 @@ export function assignment(workspace: Workspace, place: ValuePlace, value: strin
   // What `show flat` prints in place of a value stands for that value.
   const shown = stored === undefined ? [] : [stored, HIDDEN, masked(place, stored, NO_NAMES)];
   if (shown.includes(value)) return undefined;
-  if (value === HIDDEN || hasMaskedPart(nameToMask(place), value))
-    throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
   if (hasEditedMask(nameToMask(place), value)) throw new CibError('EINVAL', editedMaskProblem(name));
+  if (value === HIDDEN || hasMask(nameToMask(place), value))
+    throw new CibError('EINVAL', `${HIDDEN} is the placeholder of a hidden value`);
   if (scope.type !== 'attributes') return { ...place, value };
   const schema = schemaOf(workspace, object, scope);
   const names = schema?.names('attribute') ?? [name];
