@@ -6,6 +6,7 @@ import {
   type Joint,
   LOST_BACKSLASH,
   type LogicalLine,
+  logicalLines,
   scanWords,
 } from '../grammar/words.js';
 import { clausesOf } from './clauses.js';
@@ -57,6 +58,15 @@ export function misjoinsIn(logical: LogicalLine, file?: string): Misjoin[] {
       `the last word of line ${joint.line} runs into the next line: put a space before the backslash`,
     ),
   );
+}
+
+/**
+ * Joins typed lines as those of a file. Where a file would be refused because two words merge, they stay apart.
+ * @param before without its backslash
+ */
+export function joinTyped(before: string, line: string): string {
+  const [logical] = logicalLines(`${before}\\\n${line}`);
+  return before + (logical && mergingJoints(logical).length > 0 ? ' ' : '') + line.trimStart();
 }
 
 /** One `#` may disable a statement with all its lines, so only a line that is a valid statement itself counts. */

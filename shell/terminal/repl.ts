@@ -78,9 +78,10 @@ export async function runRepl(session: Session, { input, output }: Streams, hist
       if (answer === 'end' && editor.ended) return await saveAndHangUp(session);
       if (answer === 'interrupted') before = '';
       else if (answer === 'end') last = await runCancellable(session, editor, output, 'quit');
-      else if (answer.line.trimEnd().endsWith('\\')) before += `${answer.line.trimEnd().slice(0, -1)} `;
+      else if (answer.line.trimEnd().endsWith('\\'))
+        before = (await continued(before, answer.line)).trimEnd().slice(0, -1);
       else {
-        const whole = before + answer.line;
+        const whole = await continued(before, answer.line);
         before = '';
         addToHistory(lines, whole);
         const hasSecret = await secretTestOf(session, whole);
@@ -230,4 +231,8 @@ export async function withScriptLevel(session: Session, line: string, isResource
   if (name === undefined || (await isResource(name))) return line;
   const catalog = await (await import('../levels/script/catalog.js')).catalogOf(session);
   return catalog.names.includes(name) ? `crm script ${line}` : line;
+}
+
+async function continued(before: string, line: string): Promise<string> {
+  return before === '' ? line : (await import('../syntax/continuations.js')).joinTyped(before, line);
 }
