@@ -1,4 +1,5 @@
 /** Moves shadow copies to and from files. */
+import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { isSameConfiguration } from '../../../cib/merge/configuration.js';
 import { CibError, fromFileError, ignoreCibError } from '../../../cib/result/error.js';
@@ -52,6 +53,11 @@ export const IMPORT = command({
     const shadow = checkNewName(name ?? basename(file).replace(/\.(bz2|gz|xz|xml|draft)$/, ''));
     const { parseCib } = await import('../cibstatus/draft.js');
     const { serializePretty } = await import('../../../cib/xml/serialize.js');
+    if (/^\d+$/.test(file) && !existsSync(file))
+      throw new CibError(
+        'ENOENT',
+        `${file}: No such file or directory; for the scheduler input with that number, use \`history transition save ${file} ${name ?? `pe-input-${file}`}\``,
+      );
     const text = await readText(file).catch((error) => Promise.reject(fromFileError(error, file)));
     const { cib, base } = isExport(text) ? parseExport(text, file) : { cib: parseCib(text, file), base: undefined };
     if (base) await checkCluster(session, base.cib, file);

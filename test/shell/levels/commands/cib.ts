@@ -73,6 +73,7 @@ export const CIB_ROWS: LevelRows = {
     ],
     import: [
       { run: 'cib import DIR/cib.xml copy', prints: '' },
+      { run: 'cib import 19 copy', fails: true, prints: /use `history transition save 19 copy`/ },
       {
         run: 'cib import DIR/nope copy',
         fails: true,
