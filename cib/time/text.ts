@@ -17,3 +17,7 @@ export function clockText(seconds: number): string {
 export const clockTextOf = (date: Date): string => clockText(date.getTime() / 1000);
 
 export const stampText = (seconds: number): string => `${dateText(seconds)} ${clockText(seconds)}`;
+
+/** The time of day, with the date unless that is today's. Both times are milliseconds since 1970. */
+export const recentTimeText = (time: number, now: number): string =>
+  dateText(time / 1000) === dateText(now / 1000) ? clockText(time / 1000) : stampText(time / 1000);

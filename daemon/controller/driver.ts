@@ -68,7 +68,7 @@ export interface ControllerHost extends LoadHost, OptionHost, LoopFactsHost {
   /** No operator has started this node. */
   readonly startKind?: StartKind;
   /** Without it, clients get no events. */
-  readonly eventLog?: Pick<RelayHost, 'file' | 'clock'>;
+  readonly eventLog?: Pick<RelayHost, 'file' | 'clock' | 'inputDirectory'>;
   exit(status: number): void;
 }
 

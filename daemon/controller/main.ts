@@ -14,6 +14,7 @@ import { quorumCaller } from '../../lib/hosts/corosync/quorum-call.js';
 import { runDirectories } from '../../lib/ipc/location.js';
 import { serve } from '../../lib/ipc/service.js';
 import { systemAccounts } from '../../lib/os/accounts.js';
+import { nodeDirectories } from '../../lib/os/fs/directories.js';
 import { isLab } from '../../lib/os/lab.js';
 import { createExitMarker } from '../../lib/os/processes/exit-marker.js';
 import { runDaemon } from '../../lib/os/processes/lifetime.js';
@@ -48,7 +49,7 @@ export const runController = (args: readonly string[]): Promise<number> =>
       runDirectory,
       files: localSystem.files,
       boot: nodeBootId(env),
-      eventLog: { file: events, clock: systemClock },
+      eventLog: { file: events, clock: systemClock, inputDirectory: nodeDirectories(env).inputs },
       uuid: () => crypto.randomUUID(),
       openMembership: () => openMembership(env, clock),
       openCib: (node) => openLive(env, NAME, { node }),

@@ -13,6 +13,10 @@ export const SERVICE_STATES = [
 
 export type ServiceState = (typeof SERVICE_STATES)[number];
 
+/** The word for people. A service that lacks a member or its primary does not serve, so it is more than degraded. */
+export const stateWord = (state: string, hasMissing: boolean | undefined): string =>
+  state === 'degraded' && hasMissing ? 'down' : state;
+
 /** The most telling first. */
 export const SERVICE_ACTIVITIES = ['recovering', 'moving', 'restarting', 'starting', 'stopping'] as const;
 

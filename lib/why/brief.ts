@@ -1,12 +1,12 @@
 /** An explanation in at most ten lines, for an operator on call. `text.ts` has the full one. */
 
 import { waitSummary } from '../../cib/cluster/waits/wait.js';
-import { INFINITY_SCORE, scoreText } from '../../cib/number/score.js';
+import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { firstOf } from '../../cib/order/lists.js';
-import { clockText, dateText, stampText } from '../../cib/time/text.js';
-import type { Explanation, Failure, NodeAccount } from '../services/explain/explanation.js';
+import { recentTimeText } from '../../cib/time/text.js';
+import type { Explanation, Failure, LastChange, SettingAuthor } from '../services/explain/explanation.js';
 import { logsCommand, outputHeading } from '../services/explain/output-text.js';
-import { FOLLOWS_MS } from './change.js';
+import { stateWord } from '../services/states.js';
 import { areTransient } from './explain.js';
 import { stagedPrefix, verdictOf } from './text.js';
 
@@ -34,10 +34,7 @@ function spanText(milliseconds: number): string {
   return `${Math.floor(seconds / size)}${unit}`;
 }
 
-function timeText(time: string, now: number): string {
-  const seconds = Date.parse(time) / 1000;
-  return dateText(seconds) === dateText(now / 1000) ? clockText(seconds) : stampText(seconds);
-}
+const timeText = (time: string, now: number): string => recentTimeText(Date.parse(time), now);
 
 function sinceText({ since }: Explanation, now: number): string {
   if (!since) return '';
@@ -46,22 +43,21 @@ function sinceText({ since }: Explanation, now: number): string {
 
 function headline(explanation: Explanation, now: number): string {
   const { resource, node, state, runs, missing, standings, obstacles, waits } = explanation;
-  const isUnpromoted = obstacles.some((each) => each.kind === 'unpromoted');
-  const isLasting = node === undefined && !waits && (!runs || isUnpromoted) && !areTransient(obstacles);
-  if (isLasting && state === 'stopped') return `${resource} is stopped${sinceText(explanation, now)}.`;
-  if (isLasting && (state === 'down' || state === 'degraded') && missing.length > 0) {
-    const members =
-      state === 'down' ? '' : `: ${firstOf(missing, MAX_NAMES)} ${missing.length > 1 ? 'are' : 'is'} not running`;
-    return `${resource} is down${sinceText(explanation, now)}${runs ? ': no instance is promoted' : members}.`;
-  }
-  const verdict = verdictOf(explanation);
+  const since = sinceText(explanation, now);
   const nodesOf = (all: typeof standings): string =>
     firstOf([...new Set(all.flatMap(({ activeOn }) => activeOn))].sort(), MAX_NAMES);
+  const isUnpromoted = obstacles.some((each) => each.kind === 'unpromoted');
+  const isLasting = node === undefined && !waits && (!runs || isUnpromoted) && !areTransient(obstacles);
+  const word = stateWord(state, missing.length > 0);
+  if (isLasting && (word === 'stopped' || word === 'down')) {
+    const members = `: ${firstOf(missing, MAX_NAMES)} ${missing.length > 1 ? 'are' : 'is'} not running`;
+    return `${resource} is ${word}${since}${runs ? ': no instance is promoted' : state === 'degraded' ? members : ''}.`;
+  }
   if (state === 'failed' && obstacles.some(({ kind }) => kind === 'blocked'))
-    return `${resource} has failed, and is blocked on ${nodesOf(standings)}.`;
+    return `${resource} is failed${since}: it is blocked on ${nodesOf(standings)}.`;
   const promoted = nodesOf(standings.filter(({ role }) => role === 'Promoted'));
-  if (verdict !== `${resource} is running.`) return verdict;
-  return `${resource} is running on ${nodesOf(standings)}${promoted && `, promoted on ${promoted}`}.`;
+  const places = `running on ${nodesOf(standings)}${promoted && `, promoted on ${promoted}`}.`;
+  return verdictOf(explanation, since).replace(/(?<= is )running\.$/, places);
 }
 
 function failureText({ resource, operation, nodes, error, time, failCount, isCause }: Failure, now: number): string {
@@ -69,25 +65,6 @@ function failureText({ resource, operation, nodes, error, time, failCount, isCau
   const notes = [...(isCounted ? [`fail count ${failCount}`] : []), ...(time && !isCause ? [timeText(time, now)] : [])];
   const where = firstOf(nodes, MAX_NAMES);
   return `${operation} of ${resource} failed on ${where}: ${error}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`;
-}
-
-/** Why the scheduler has chosen the node of a resource that runs once, or of a promoted instance. */
-function placementLines({ nodes, standings, runs, missing, tie, node }: Explanation): string[] {
-  const promoted = standings.flatMap(({ next }) => (next?.role === 'Promoted' ? next.node : []));
-  const chosen = nodes.filter((each) => (promoted.length > 0 ? promoted.includes(each.node) : each.chosen));
-  // An unmanaged resource stays where it is, whatever its score.
-  if (chosen.length !== 1 || missing.length > 0 || (chosen[0]?.score ?? 0) <= -INFINITY_SCORE) return [];
-  const scoreLine = (account: NodeAccount): string => {
-    const { score, contributions } = (promoted.length > 0 && account.promotion) || account;
-    const parts = [
-      ...new Set(contributions.filter((part) => part.score !== 0 && !part.id?.startsWith('#')).map(({ text }) => text)),
-    ];
-    const reasons = parts.length > 0 ? `: ${firstOf(parts, 2)}` : '';
-    return `${account.node} has ${promoted.length > 0 ? 'promotion ' : ''}score ${scoreText(score ?? 0)}${reasons}`;
-  };
-  const asked = nodes.filter((each) => each.node === node && !each.chosen && (each.score ?? -1) >= 0);
-  if (!runs && asked.length === 0) return [];
-  return tie === undefined ? [...chosen, ...asked].map(scoreLine) : [tie];
 }
 
 /** The agent's output, without the error that a cause has already stated. */
@@ -100,14 +77,32 @@ function outputLines({ outputs = [], failures }: Explanation): string[] {
   });
 }
 
-function changeLines({ change, since }: Explanation, now: number): string[] {
-  if (!change) return [];
-  const { revision, time, user, command, comment, edits, isCause } = change;
-  const lead = since?.isExact ? Date.parse(since.time) - Date.parse(time) : Number.NaN;
-  const when = isCause && Math.abs(lead) <= FOLLOWS_MS ? 'just before' : `${spanText(now - Date.parse(time))} ago`;
-  const title = `${revision} by ${user} at ${timeText(time, now)}, ${when}: ${comment ?? command}`;
-  return [title, ...(isCause && edits.length > 0 ? [firstOf(edits, MAX_EDITS)] : [])];
+function authorText({ revision, user, time, command, comment }: LastChange | SettingAuthor, now: number): string {
+  const when = `${timeText(time, now)} (${spanText(now - Date.parse(time))} ago)`;
+  return `${revision} by ${user} at ${when}: ${comment ?? command}`;
 }
+
+/** Whether the outage began with this failure. */
+const isTrigger = ({ operation, resource, nodes }: Failure, { trigger }: Explanation): boolean =>
+  nodes.some((node) => trigger?.text.replace(/:\d+ on /, ' on ').startsWith(`${operation} of ${resource} on ${node} `));
+
+function triggerLines(explanation: Explanation, now: number): string[] {
+  const { trigger, change, failures } = explanation;
+  if (!trigger || failures.some((each) => each.isCause && isTrigger(each, explanation))) return [];
+  const [title, details] = change?.isCause
+    ? [`commit ${change.revision} by ${change.user}: ${change.comment ?? change.command}`, change.edits]
+    : [trigger.text, trigger.chain];
+  return [
+    `${timeText(trigger.time, now)} ${title}`,
+    ...(details.length > 0 ? [details.slice(0, MAX_EDITS).join('; ')] : []),
+  ];
+}
+
+/** The trigger has named its own author. */
+const authorLines = ({ authors = [], change }: Explanation, now: number): string[] =>
+  authors
+    .filter(({ revision }) => !change?.isCause || revision !== change.revision)
+    .map((author) => `${author.id} in ${authorText(author, now)}`);
 
 function fixLines({ remedy, runs, waits, obstacles, failures }: Explanation): string[] {
   if (!remedy) {
@@ -134,24 +129,24 @@ function fitted(sections: readonly Section[], room: number): string[] {
 export function briefText(explanation: Explanation, now: number): string {
   const { resource, node, runs, reasons, failures, waits = [], outputs = [], tolerance = [], change } = explanation;
   const failureLines = (isCause: boolean): string[] =>
-    failures.filter((each) => each.isCause === isCause).map((each) => failureText(each, now));
+    failures
+      .filter((each) => each.isCause === isCause && (isCause || !isTrigger(each, explanation)))
+      .map((each) => failureText(each, now));
   const isWell = runs && explanation.missing.length === 0;
   const more = [['crm resource why', resource, node, '--full'].filter(Boolean).join(' '), logsCommand(outputs)];
   const sections: Section[] = [
+    { label: 'Trigger', lines: triggerLines(explanation, now), least: 1 },
     {
       label: isWell ? 'Note' : 'Cause',
       lines: [...failureLines(true), ...reasons, ...tolerance].slice(0, 4),
       least: 1,
     },
+    { label: 'Set by', lines: authorLines(explanation, now).slice(0, 2), least: 1 },
     { label: 'Waiting', lines: waits.slice(0, 2).map((wait) => `for ${waitSummary(wait)}`), least: 1 },
     { label: 'Failed', lines: failureLines(false).slice(0, 2), least: 1 },
     { label: 'Output', lines: outputLines(explanation), least: 1 },
-    { label: 'Placed', lines: placementLines(explanation), least: 0 },
-    {
-      label: change?.isCause ? 'After' : 'Changed',
-      lines: changeLines(explanation, now),
-      least: change?.isCause ? 2 : 1,
-    },
+    { label: 'Placed', lines: explanation.placement ?? [], least: 0 },
+    { label: 'Changed', lines: change && !change.isCause ? [authorText(change, now)] : [], least: 0 },
     { label: isWell && explanation.remedy ? 'To move' : 'Fix', lines: fixLines(explanation), least: 2 },
     { label: 'More', lines: [more.filter(Boolean).join('; ')], least: 1 },
   ];

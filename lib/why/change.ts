@@ -1,108 +1,87 @@
-/** Finds in the journal the change that took a resource down: the newest one whose undo would let it run. */
+/** What the journal adds to an explanation: the commit that triggered an outage, and the authors of its obstacles. */
 
-import { Exit } from '../../cib/cluster/history/operation.js';
-import { exitText } from '../../cib/cluster/history/text.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { withAncestors, within } from '../../cib/cluster/model/relations.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import { ignoreCibError } from '../../cib/result/error.js';
-import type { JournalEntry } from '../clients/cib/client.js';
-import { type Journal, type PastChange, pastChanges, revisionOf, undoEdits } from '../editing/journal.js';
+import type { Element } from '../../cib/xml/element.js';
+import { serialize } from '../../cib/xml/serialize.js';
+import { blame, type Journal, type PastChange, pastChanges, revisionOf, undoEdits } from '../editing/journal.js';
 import { type ConfiguredObject, nameToMask, type ObjectChange, valuesOf } from '../editing/objects.js';
 import { mergeConfigurations, replacing } from '../editing/workspace.js';
-import type { ActionRecord } from '../os/logging/event-search.js';
-import type { Explanation, Failure, LastChange, Remedy } from '../services/explain/explanation.js';
+import type { Explanation, LastChange, Remedy, SettingAuthor } from '../services/explain/explanation.js';
+import { isLimitedByDefault } from '../services/explain/obstacles.js';
 import { type Subject, subjectNamed } from '../services/explain/subject.js';
 import { effectOfRepair } from './remedy.js';
-
-/** Each costs a merge and a prediction. */
-const MAX_UNDOS = 6;
-/** An outage that begins within this time of a change follows it. */
-export const FOLLOWS_MS = 120_000;
-/** The CIB has whole seconds, and another node's clock. */
-const CLOCK_SLACK_MS = 2000;
-
-export interface Inquiry {
-  readonly cluster: Cluster;
-  readonly explanation: Explanation;
-  readonly journal: Journal;
-  /** When the outage began, in milliseconds since 1970. */
-  readonly onset: number | undefined;
-  /** The present and earlier failures of the operation that keeps the resource down. */
-  readonly logged: readonly ActionRecord[];
-  readonly secret: RegExp | undefined;
-}
 
 const changesOf = ({ cib, entries }: Journal, ...ids: readonly string[]): Iterable<PastChange> =>
   pastChanges({ cib: cib.clone(), entries }, ...ids);
 
-/** The ids of the resource's service and of its dependencies, and of the constraints and nodes that keep it down. */
-function suspectIds(subject: Subject, { chain, nodes }: Explanation): Set<string> {
-  const { cluster } = subject.resource;
-  const related = [subject, ...chain.flatMap(({ other }) => subjectNamed(cluster, other) ?? [])];
-  return new Set([
-    ...related.flatMap(({ resource }) =>
-      [...withAncestors(resource), ...within(resource)].flatMap(({ xml }) => xml.id ?? []),
-    ),
-    ...nodes.flatMap(({ contributions }) => contributions.flatMap(({ id }) => id ?? [])),
-    ...cluster.nodes.flatMap(({ id, standby, maintenance }) => (standby || maintenance ? id : [])),
-  ]);
-}
-
-const startOf = ({ time, took }: ActionRecord): number => Date.parse(time) - took;
-
-const mentions = ({ patch }: JournalEntry, id: string): boolean =>
-  patch.includes(`'${id}'`) || patch.includes(`"${id}"`);
-
-/** Whether the parameters that its undo would restore have failed too, as after an attempt to repair the resource. */
-function hasFailedBefore({ journal, logged }: Inquiry, { resource, nodes }: Failure, entry: JournalEntry): boolean {
-  const previous = journal.entries
-    .slice(0, journal.entries.indexOf(entry))
-    .findLast((each) => mentions(each, resource) && each.patch.includes('instance_attributes'));
-  const earlier = logged.filter((event) => {
-    const time = startOf(event) + CLOCK_SLACK_MS;
-    return time >= (previous?.time ?? 0) && time < entry.time;
-  });
-  // Otherwise it may have run on another node.
-  return (
-    earlier.some(({ result }) => result === exitText(Exit.notConfigured)) ||
-    nodes.every((node) => earlier.some(({ target }) => target === node))
-  );
-}
-
-/** The change that took the resource down, with its undo; otherwise only the last change of the resource. */
-export async function changeBehind(inquiry: Inquiry): Promise<{ change?: LastChange; undo?: Remedy }> {
-  const { cluster, explanation, journal, onset, logged, secret } = inquiry;
+export async function withChanges(
+  cluster: Cluster,
+  explanation: Explanation,
+  journal: Journal,
+  secret: RegExp | undefined,
+): Promise<Explanation> {
   const subject = subjectNamed(cluster, explanation.resource) as Subject;
-  const ids = [...suspectIds(subject, explanation)];
-  const failure = explanation.failures.find(({ isCause }) => isCause);
-  const sameErrors = logged.filter(({ reason, result }) => (reason ?? result) === failure?.error);
-  const onsets = [...(onset === undefined ? [] : [onset]), ...sameErrors.map(startOf)];
-  const isFollowed = ({ time }: JournalEntry): boolean =>
-    onsets.some((each) => each >= time - CLOCK_SLACK_MS && each <= time + FOLLOWS_MS);
-  // Any new parameter clears a resource's failures, so the prediction cannot tell whether the old one was at fault.
-  const isSuspect = (entry: JournalEntry): boolean =>
-    failure
-      ? isFollowed(entry) && !hasFailedBefore(inquiry, failure, entry)
-      : isFollowed(entry) || ids.some((id) => mentions(entry, id));
-  const isAbsent = explanation.missing.length > 0 || !explanation.runs;
-  const suspects = isAbsent ? journal.entries.filter(isSuspect) : [];
-  for (const entry of suspects.slice(-MAX_UNDOS).reverse()) {
-    const undo = await undoOf(inquiry, subject, entry).catch(ignoreCibError);
-    if (!undo) continue;
-    for (const past of changesOf(journal))
-      if (past.entry === entry) return { change: lastChangeOf(past, true, secret), undo };
-  }
-  const [last] = changesOf(journal, subject.resource.xml.id ?? subject.id);
-  return last ? { change: lastChangeOf(last, false, secret) } : {};
+  const commit = triggeringCommit(journal, explanation);
+  const [last] =
+    commit || explanation.failures.length === 0 ? [commit] : changesOf(journal, subject.resource.xml.id ?? subject.id);
+  const isUndoWanted = commit && isUndoBetter(subject, explanation, commit) && !commit.objects?.some(isProtection);
+  const undo = isUndoWanted && (await undoOf(subject, journal, commit).catch(ignoreCibError));
+  const authors = (explanation.settings ?? []).flatMap((id) => authorOf(id, journal) ?? []);
+  return {
+    ...explanation,
+    ...(last && { change: lastChangeOf(last, last === commit, secret) }),
+    ...(authors.length > 0 && { authors }),
+    ...(undo && { remedy: undo }),
+  };
 }
+
+function triggeringCommit(journal: Journal, { trigger }: Explanation): PastChange | undefined {
+  if (trigger?.revision === undefined) return undefined;
+  for (const past of changesOf(journal)) if (revisionOf(past.entry.to).startsWith(`${trigger.revision}.`)) return past;
+  return undefined;
+}
+
+/** The last change of any part of a constraint or setting. */
+function authorOf(id: string, { cib: current, entries }: Journal): SettingAuthor | undefined {
+  const cib = current.clone();
+  const element = [...(cib.child('configuration')?.walk() ?? [])].find((each) => each.id === id);
+  const authors = element ? blame(element, { cib, entries }).flatMap(({ by }) => by ?? []) : [];
+  const last = authors.sort((a, b) => a.time.localeCompare(b.time)).at(-1);
+  return last && { id, ...last };
+}
+
+/**
+ * A start or the end of a standby says more than an undo. But after a cleanup alone, a resource that the commit has
+ * broken would fail again, and a default has stopped the other resources too.
+ */
+function isUndoBetter({ primitives }: Subject, { remedy, failures }: Explanation, { objects }: PastChange): boolean {
+  if (!objects) return false;
+  const hasBroken = failures.some(
+    ({ isCause, resource, operation }) =>
+      isCause && operation !== 'stop' && objects.some((each) => each.id === resource && hasOtherParameters(each)),
+  );
+  return hasBroken || primitives.some(isLimitedByDefault) || (!remedy && !failures.some(({ isCause }) => isCause));
+}
+
+const definitionOf = (element: Element | undefined): string =>
+  ['instance_attributes', 'operations']
+    .flatMap((name) => element?.elements(name).map((set) => serialize(set)) ?? [])
+    .join();
+
+const hasOtherParameters = ({ element, earlier }: ObjectChange): boolean =>
+  definitionOf(element) !== definitionOf(earlier?.element) || element.get('type') !== earlier?.element.get('type');
+
+/** Its undo would remove or weaken a constraint, a cluster option or a part of the fencing. */
+const isProtection = ({ change, element }: ObjectChange): boolean =>
+  change !== 'delete' &&
+  (/^(?:rsc_(?:location|colocation|order|ticket)|cluster_property_set|fencing-)/.test(element.name) ||
+    element.get('class') === 'stonith');
 
 /** @throws CibError if `cib undo` would refuse it, as after a later change of the same value */
-async function undoOf(
-  { cluster, journal }: Inquiry,
-  subject: Subject,
-  entry: JournalEntry,
-): Promise<Remedy | undefined> {
+async function undoOf(subject: Subject, journal: Journal, { entry }: PastChange): Promise<Remedy | undefined> {
+  const { cluster } = subject.resource;
   const revision = revisionOf(entry.to);
   const merged = await mergeConfigurations(undoEdits(journal, revision), { cib: journal.cib });
   const effect = effectOfRepair(cluster, subject, replacing(cluster.cib, merged.cib.clone()).cib);

@@ -4,6 +4,7 @@ import { scoreText } from '../../cib/number/score.js';
 import type { Explanation, NodeAccount, Part, Standing } from '../services/explain/explanation.js';
 import { outputLines } from '../services/explain/output-text.js';
 import { withoutRepeatedFailures } from '../services/explain/scores.js';
+import { isFaulty, stateWord } from '../services/states.js';
 import { areTransient, type ExplainOptions } from './explain.js';
 
 /** More would push the suggested change off the first screen. */
@@ -52,7 +53,15 @@ export function explanationText(explanation: Explanation, options: TextOptions =
 
 export const stagedPrefix = ({ staged }: Explanation): string => (staged ? 'With the staged edits, ' : '');
 
-export const verdictOf = (explanation: Explanation): string => activityText(explanation) ?? verdict(explanation);
+/** A service that is not well gets the word that the other views have for its state. */
+export function verdictOf(explanation: Explanation, since = ''): string {
+  const { resource, node, state, missing } = explanation;
+  const text = activityText(explanation) ?? verdict(explanation);
+  // If it is down but on its way, the other views too say what the cluster is doing.
+  if (node !== undefined || state === 'unknown' || state === 'down' || !isFaulty(state)) return text;
+  const detail = text.slice(resource.length).replace(/^ is running, (?:and|but)(?= will )/, '');
+  return `${resource} is ${stateWord(state, missing.length > 0)}${since}: it${detail}`;
+}
 
 function remedyLines({ remedy, runs, obstacles, waits }: Explanation, options: TextOptions): string[] {
   if (!remedy) {
@@ -89,14 +98,14 @@ function activityText({ resource, node, standings, unseen, waits = [] }: Explana
   return lost && `${resource} may still be running on ${lost.node}, which has to be fenced first.`;
 }
 
-function verdict({ resource, node, nodes, runs, standings, obstacles }: Explanation): string {
+function verdict({ resource, node, state, nodes, runs, standings, obstacles }: Explanation): string {
   const active = standings.filter(({ activeOn }) =>
     node === undefined ? activeOn.length > 0 : activeOn.includes(node),
   );
   const isActive = active.length > 0 || nodes.some((each) => each.node === node && each.active);
   const where = node === undefined ? '' : ` on ${node}`;
   if (isActive && obstacles.some(({ kind }) => kind === 'held'))
-    return `${resource} is running${where}; it has to stop, but cannot.`;
+    return `${resource} ${state === 'unreachable' ? 'may still be' : 'is'} running${where}; it has to stop, but cannot.`;
   if (isActive && runs && node === undefined && standings.some(moves))
     return `${resource} is running, and will be moved.`;
   if (isActive && runs && standings.some(restarts)) return `${resource} is running${where}, and will be restarted.`;
@@ -110,7 +119,8 @@ function verdict({ resource, node, nodes, runs, standings, obstacles }: Explanat
   if (isActive) return `${resource} is running, and will be stopped.`;
   if (runs) return `${resource} is not running${where} yet; a start is scheduled.`;
   if (areTransient(obstacles)) return `${resource} is not running${where} yet: its start is waiting.`;
-  return `${resource} is not running${where}, and no start is scheduled.`;
+  const isAbsent = node === undefined && (state === 'stopped' || state === 'down');
+  return `${resource} is ${isAbsent ? state : `not running${where}`}, and no start is scheduled.`;
 }
 
 const moves = ({ activeOn, next }: Standing): boolean =>

@@ -17,7 +17,8 @@ import { attributeTest, levelsIn } from '../../lib/fencing/configuration.js';
 import { Topology, targetText } from '../../lib/fencing/topology.js';
 import { dependencyGraph } from '../../lib/scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
-import { accountOf, nodeNames } from '../../lib/services/account.js';
+import { type Account, accountOf, nodeNames } from '../../lib/services/account.js';
+import { missingIn } from '../../lib/services/down.js';
 import { familyOf, holdsOn } from '../../lib/services/holds.js';
 import { replicasOf } from '../../lib/services/replicas.js';
 import type { ValueOf } from '../../lib/shape/shape.js';
@@ -107,11 +108,17 @@ function relationsOf(
   return { needs, indirectNeeds: indirectNeeds(), neededBy, stopsWith: services };
 }
 
+const stateIn = (account: Account) => ({
+  state: account.state,
+  ...(missingIn(account).length > 0 && { isDown: true }),
+});
+
 function describeResource(view: ResourceView, { present, ruled, secret, advice }: Sources): Description {
   const { id, kind, parent } = view;
   const parts = partsOf(present, view);
   const primitives = primitivesIn(parts.get(id) ?? []);
-  const { state, instances, needs } = accountOf(parts.get(id) ?? []);
+  const account = accountOf(parts.get(id) ?? []);
+  const { instances, needs } = account;
   const replicas = replicasOf(primitives);
   const ruledCopies = partsOf(ruled, view).get(id) ?? [];
   const place = ruled.nodesById.get(instances[0]?.place.id ?? '');
@@ -123,7 +130,7 @@ function describeResource(view: ResourceView, { present, ruled, secret, advice }
     type: view.isPrimitive && primitives[0] ? agentText(primitives[0]) : undefined,
     parent: parent?.id,
     description: description && maskedValue('', description, secret),
-    state,
+    ...stateIn(account),
     nodes: nodeNames(instances),
     promoted: nodeNames(promotedOf(instances)),
     ...(replicas.length > 0 && { replicas }),
@@ -131,7 +138,7 @@ function describeResource(view: ResourceView, { present, ruled, secret, advice }
     members: view
       .within()
       .filter((each) => each.isPrimitive && each.id !== id)
-      .map((each) => ({ id: each.id, state: accountOf(parts.get(each.id) ?? []).state })),
+      .map((each) => ({ id: each.id, ...stateIn(accountOf(parts.get(each.id) ?? [])) })),
     tags: tagsOf(present, [id, parent?.id, view.top.id]),
     settings: withOverrides(
       resourceSettings(view, { now: ruled.run.now, nodeAttributes: place?.attributes, secret, advice }),
@@ -208,7 +215,11 @@ function describeNode(node: Node, { present, ruled, secret }: Sources): Descript
     nodes: [],
     promoted: [],
     holds: holdOf(present, node) ? [...modes, 'fencing-loop-limit'] : modes,
-    members: serviceRows(present, selection, []).map(({ id, state }) => ({ id, state })),
+    members: serviceRows(present, selection, []).map(({ id, state, missing }) => ({
+      id,
+      state,
+      ...(missing !== null && { isDown: true }),
+    })),
     tags: tagsOf(present, [node.id]),
     settings: settings.filter((each) => !INTERNAL_ATTRIBUTE.test(each.name)),
     locations: scoresOf(ruled, ruled.locations).filter((each) => each.node === name),

@@ -48,6 +48,8 @@ export const SETTING = object({
   varies: flag('It differs at other times or on other nodes'),
 });
 
+const IS_DOWN = maybe(flag('It lacks a member or its promoted instance'));
+
 export const DESCRIPTION = object({
   id: text(),
   kind: oneOf(['primitive', 'group', 'clone', 'bundle', 'node', 'tag', 'template', ...OTHER_KINDS]),
@@ -58,6 +60,7 @@ export const DESCRIPTION = object({
   at: maybe(text('The time of --at: ISO 8601, in UTC')),
   staged: maybe(flag('It includes the staged edits')),
   state: text('As in `get services` or `get nodes`; otherwise configured'),
+  isDown: IS_DOWN,
   dc: maybe(flag('The node is the Designated Controller')),
   nodes: list('node', text(), 'Where the resource is active'),
   promoted: list('node', text()),
@@ -65,7 +68,7 @@ export const DESCRIPTION = object({
   holds: list('hold', text(), 'As in `get services`'),
   members: list(
     'member',
-    object({ id: text(), state: text() }),
+    object({ id: text(), state: text(), isDown: IS_DOWN }),
     'Its primitives, the members of a tag, the users of a template, the resources of a constraint, or the services on the node',
   ),
   tags: list('tag', text()),

@@ -6,6 +6,7 @@ import { momentText } from '../../cib/time/moment.js';
 import { wrap } from '../../lib/command/wrap.js';
 import type { Dependency } from '../../lib/scheduler/dependencies/dependencies.js';
 import { replicaText } from '../../lib/services/replicas.js';
+import { stateWord } from '../../lib/services/states.js';
 import type { Description, NodeScore } from './description.js';
 import type { EffectiveSetting } from './settings.js';
 
@@ -107,10 +108,10 @@ function fencedText({ id, lastFencing }: Description): Part {
   return `${what}; see \`history why ${id}\``;
 }
 
-const stateText = ({ id, kind, state, nodes, promoted, dc }: Description): string =>
+const stateText = ({ id, kind, state, isDown, nodes, promoted, dc }: Description): string =>
   joined(
     '; ',
-    joined(' on ', state, nodes.join(', ')),
+    joined(isDown && state === 'degraded' ? ', but active on ' : ' on ', stateWord(state, isDown), nodes.join(', ')),
     promoted.length > 0 && `promoted on ${promoted.join(', ')}`,
     dc && 'DC',
     ['multi-active', 'failed', 'unknown', 'down', 'degraded'].includes(state) &&
@@ -170,7 +171,9 @@ export function descriptionText(description: Description): string {
     ...field('Replicas', ...(description.replicas ?? []).map((each) => `${each.node} ${replicaText(each)}`)),
     ...field(
       isNode ? 'Services' : kind === 'template' ? 'Used by' : 'Members',
-      members.map((each) => joined(' ', each.id, each.state !== usual && `(${each.state})`)).join(', '),
+      members
+        .map((each) => joined(' ', each.id, each.state !== usual && `(${stateWord(each.state, each.isDown)})`))
+        .join(', '),
     ),
     ...field('Tags', description.tags.join(', ')),
     ...field('Rules at', at && timeText(at)),

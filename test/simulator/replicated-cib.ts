@@ -5,6 +5,7 @@ import { Driver } from '../../daemon/cib/driver.js';
 import type { SecretDirectory } from '../../daemon/cib/secrets/copy.js';
 import type { Membership } from '../../lib/clients/membership/membership.js';
 import { withTimeouts } from '../../lib/os/fs/timeouts.js';
+import type { ClusterEvent } from '../../lib/os/logging/events.js';
 import type { Disk } from '../daemon/cib/disk.js';
 import { DiskHealth } from './disk-health.js';
 import type { Host } from './host.js';
@@ -34,7 +35,7 @@ export async function startCib(
   boot: string,
   membership: Membership,
   pid: number,
-  log: (text: string) => void,
+  log: (text: string, event?: ClusterEvent) => void,
   health: DiskHealth = new DiskHealth(),
   runRollback: (driver: Driver, revision: string) => Promise<void> = () => Promise.reject(new Error('not simulated')),
   secretDirectory?: SecretDirectory,
@@ -45,7 +46,7 @@ export async function startCib(
     directory: DIRECTORY,
     boot,
     settings: { checkpointBytes: 20_000, checkpointDelay: 5000, historyBytes: 20_000 },
-    log: (level, text) => log(`${level}: ${text}`),
+    log: (level, text, event) => log(`${level}: ${text}`, event),
     now: host.clock.now,
     pause: () => wait(0),
     runRollback: (revision) => runRollback(driver, revision),

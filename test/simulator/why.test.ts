@@ -1,10 +1,8 @@
-/** `why` on the simulator's daemons, with their journal and the times of their operations. */
+/** `why` on the simulator's daemons, with their journal and event logs. */
 import t, { type Test } from 'tap';
 import { SECRET_NAMES } from '../../cib/options/secrets.js';
 import { loadEngine } from '../../cib/xpath/select.js';
 import { queryCib } from '../../lib/clients/cib/find.js';
-import type { ControllerClient } from '../../lib/clients/controller/controller.js';
-import { type FailureSearch, selectFailures } from '../../lib/os/logging/event-search.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
 import type { Explanation } from '../../lib/services/explain/explanation.js';
 import { answerWhy } from '../../lib/why/answer.js';
@@ -14,6 +12,7 @@ import type { Reality } from './agents.js';
 import { EPOCH_MS } from './host.js';
 import { Random } from './random.js';
 import { Program, playUntil, runCrm } from './stack/crm.js';
+import { PLAIN } from './stack/features.js';
 import type { Machine } from './stack/machine.js';
 import { Shop } from './stack/shop.js';
 
@@ -23,14 +22,17 @@ const HOUR_MS = 3_600_000;
 class Call extends Shop {
   isBroken = false;
 
-  constructor(private readonly home: string) {
-    super(new Random(1));
+  constructor(
+    private readonly home: string,
+    hasEventLogs: boolean,
+  ) {
+    super(new Random(1), { ...PLAIN, hasEventLogs });
     this.site.fault = (_, { resource, action }) => this.isBroken && resource === 'app' && action === 'start';
   }
 
-  static async begin(t: Test): Promise<Call> {
+  static async begin(t: Test, hasEventLogs = true): Promise<Call> {
     await loadEngine();
-    const call = new Call(t.testdir());
+    const call = new Call(t.testdir(), hasEventLogs);
     await call.setUp(`<group id="shop">${primitive('ip')}${primitive('app', MONITOR)}</group>`, '');
     return call;
   }
@@ -43,33 +45,30 @@ class Call extends Shop {
     return this.site.reality;
   }
 
+  get host(): string {
+    return this.reality.places('app')[0] ?? '';
+  }
+
+  powerOff(node: string): void {
+    this.site.powerOff(node);
+  }
+
   async pause(milliseconds: number): Promise<void> {
     await this.site.timeline.play(milliseconds);
   }
 
-  async crm(line: string, pauseMs = 60_000): Promise<void> {
+  async crm(line: string, pauseMs = 30_000): Promise<void> {
     const { status } = await runCrm(this.site, this.site.dc as Machine, this.home, line, { force: true });
     if (status.code !== 0) throw new Error(`${line}: ${status.errors}`);
     await this.pause(pauseMs);
   }
 
   async why(): Promise<Explanation & { text: string }> {
-    const { result } = await runCrm(this.site, this.site.dc as Machine, this.home, 'resource why shop', {});
-    return { ...result, text: briefText(result, this.now) };
-  }
-
-  /** The simulated controllers write no event log, so this serves the site's events. */
-  async whyWithLog(): Promise<string> {
     const { site, now } = this;
-    const events = async ({ node, search }: { node?: string; search?: FailureSearch }) => {
-      const logged = site.events.filter((event) => event.node === (node ?? event.node));
-      return search ? selectFailures(logged, search) : { revision: 0, sources: [] };
-    };
-    const controller = async () => ({ events, close() {} }) as unknown as ControllerClient;
     const program = new Program(site, site.dc as Machine);
     const ask = async (): Promise<Explanation> => {
       const client = await program.cib();
-      const context = { env: {}, cib: async () => client, controller } as unknown as Parameters<typeof answerWhy>[0];
+      const context = { ...program.daemons, env: {}, cib: async () => client } as Parameters<typeof answerWhy>[0];
       const cluster = schedule(await queryCib(client), { now, explain: true });
       return answerWhy(context, cluster, { resource: 'shop', secret: SECRET_NAMES });
     };
@@ -77,13 +76,13 @@ class Call extends Shop {
       program.isDone = true;
     });
     await playUntil(site, [program], () => program.isDone);
-    return briefText(await answer, now);
+    return { ...(await answer), text: briefText(await answer, now) };
   }
 }
 
 t.test('a parameter that breaks a start is named with its undo, and the error once', async (t) => {
   const call = await Call.begin(t);
-  await call.crm('configure set app.params.state good', HOUR_MS / 6);
+  await call.crm('configure set app.params.state good');
   call.isBroken = true;
   const changedAt = call.now;
   await call.crm('configure set app.params.state typo');
@@ -91,7 +90,7 @@ t.test('a parameter that breaks a start is named with its undo, and the error on
   const { text, since, change, remedy } = await call.why();
   t.match(
     text,
-    /^shop is down since \S+ \(\w+\): app is not running\.\nCause: +start of app failed on n\w+, n\w+, n\w+: /,
+    /^shop is down since \S+ \(\w+\): app is not running\.\nTrigger: .*\n.*\nCause: +start of app failed on n\w+, n\w+, n\w+: /,
   );
   t.equal(text.match(/failed on/g)?.length, 1);
   t.ok(Math.abs(Date.parse(since?.time ?? '') - changedAt) < 10_000, text);
@@ -104,34 +103,36 @@ t.test('a parameter that breaks a start is named with its undo, and the error on
 
 t.test('a repair that has not worked is not blamed, since its undo would fail too', async (t) => {
   const call = await Call.begin(t);
-  await call.crm('configure set app.params.state good', HOUR_MS / 6);
-  call.isBroken = true;
-  await call.crm('configure set app.params.state typo', HOUR_MS / 6);
-  t.match(await call.whyWithLog(), /^Fix: +crm cib undo/m);
-  await call.crm('configure set app.params.state typo2');
-  const text = await call.whyWithLog();
-  t.match(text, /^shop is down since \S+ or earlier.*^Changed: .*^Fix: +correct that error/ms);
-  call.isBroken = false;
-  await call.crm('configure set app.params.state good', HOUR_MS / 6);
+  await call.crm('configure set app.params.state good');
   call.isBroken = true;
   await call.crm('configure set app.params.state typo');
-  t.match(await call.whyWithLog(), /^Fix: +crm cib undo/m, 'the same mistake after a repair');
+  t.match((await call.why()).text, /^Fix: +crm cib undo/m);
+  const { since, change } = await call.why();
+  await call.crm('configure set app.params.state typo2');
+  const later = await call.why();
+  t.match(later, { since, change }, 'it is the same outage');
+  t.match(later.text, /^Fix: +correct that error/m);
+  call.isBroken = false;
+  await call.crm('configure set app.params.state good');
+  call.isBroken = true;
+  await call.crm('configure set app.params.state typo');
+  t.match((await call.why()).text, /^Fix: +crm cib undo/m, 'the same mistake after a repair');
 });
 
 t.test("the edits of a change have no secret, also not in an alert's address", async (t) => {
   const call = await Call.begin(t);
   await call.crm('configure alert chat /bin/true to https://hooks.slack.com/services/T0/B0/hush-old');
-  await call.crm('configure set app.params.state old', HOUR_MS / 6);
+  await call.crm('configure set app.params.state old');
   call.isBroken = true;
   await call.crm("configure filter 'sed s/=old/=new/\\;s/-old/-new/'");
-  const text = await call.whyWithLog();
+  const text = (await call.why()).text;
   t.match(text, /^ +primitive app: state=new.*alert chat: value=/m);
   t.notMatch(text, 'hush');
 });
 
 t.test('a change that the service has survived is not blamed for its crash', async (t) => {
   const call = await Call.begin(t);
-  await call.crm('configure set app.params.state good', HOUR_MS / 6);
+  await call.crm('configure set app.params.state good');
   call.isBroken = true;
   for (const node of call.reality.places('app')) call.reality.set(node, 'app', undefined);
   await call.pause(60_000);
@@ -141,14 +142,54 @@ t.test('a change that the service has survived is not blamed for its crash', asy
   t.notMatch(text, 'undo');
 });
 
-t.test('a stop has its time and its change, and a start ends it', async (t) => {
+t.test('a stop has its time and its commit, also after an hour', async (t) => {
   const call = await Call.begin(t);
-  await call.pause(HOUR_MS / 6);
-  await call.crm('resource stop shop', HOUR_MS / 6);
+  await call.crm('resource stop shop', HOUR_MS + 90_000);
   t.match(
     (await call.why()).text,
-    /^shop is stopped since \S+ \((9|10)m\)\.\n.*^After: .*just before.*^Fix: +crm resource start shop$/ms,
+    /^shop is stopped since \S+ \(61m\)\.\nTrigger: \S+ commit \S+ by root.*^Fix: +crm resource start shop$/ms,
   );
+});
+
+t.test('a later change is no trigger', async (t) => {
+  const call = await Call.begin(t);
+  await call.crm('resource stop shop', 5000);
+  const stop = (await call.why()).change;
+  await call.crm('resource unmanage shop');
+  await call.crm('resource start shop');
+  t.match(await call.why(), { change: { revision: stop?.revision, isCause: true } });
+});
+
+for (const hasEventLogs of [true, false])
+  t.test(
+    `an outage begins with the loss of a node, not with the move to it; event logs: ${hasEventLogs}`,
+    async (t) => {
+      const call = await Call.begin(t, hasEventLogs);
+      await call.crm('configure property fencing-enabled=false');
+      await call.crm(`resource ban shop ${call.host}`);
+      const [ban] = (await call.why()).nodes.filter(({ score = 0 }) => score < 0);
+      const spare = ['node1', 'node2', 'node3'].find((node) => node !== call.host && node !== ban?.node);
+      await call.crm(`resource ban shop ${spare}`);
+      const { now: lostAt, host } = call;
+      call.powerOff(host);
+      await call.pause(60_000);
+      const { since, trigger, authors = [], text } = await call.why();
+      t.same(authors.map(({ id }) => id).sort(), [ban?.node, spare].map((node) => `cli-ban-shop-on-${node}`).sort());
+      t.match(text, /^Set by: +cli-ban-shop-on-node\d in \S+ by root at /m);
+      if (!hasEventLogs) return t.same({ since, trigger }, { since: undefined, trigger: undefined });
+      t.match(trigger, { kind: 'node-lost', text: `${host} was lost` });
+      const delay = Date.parse(since?.time ?? '') - lostAt;
+      t.ok(since?.isExact && delay >= 0 && delay < 10_000, text);
+    },
+  );
+
+t.test('without event logs, the CIB bounds the beginning, and no change is blamed', async (t) => {
+  const call = await Call.begin(t, false);
+  call.isBroken = true;
+  await call.crm('configure set app.params.state typo');
+  const { text } = await call.why();
+  t.match(text, /^shop is down since \S+ or earlier .*^Changed: .*^Fix: +correct that error/ms);
+  t.notMatch(text, 'Trigger');
 });
 
 t.test('a default that has stopped everything is named, with its undo', async (t) => {

@@ -7,7 +7,7 @@ import { type FailureRecord, type FailureSearch, selectFailures } from '../../..
 import type { EventRecord } from '../../../lib/os/logging/events.js';
 import type { Clock } from '../../../lib/os/time/clock.js';
 import { Wakeup } from '../../../lib/os/time/wakeup.js';
-import { cursorAt, ROTATION_GRACE_MS, readAfter, searchLog } from './reader.js';
+import { cursorAt, ROTATION_GRACE_MS, readAfter, readInput, searchLog } from './reader.js';
 
 /** Bounds what piles up while the disk hangs. */
 const MAX_QUEUED_READS = 256;
@@ -21,6 +21,7 @@ export class LocalEventLog {
 
   constructor(
     private readonly path: string,
+    private readonly inputDirectory: string,
     private readonly clock: Clock,
   ) {
     this.changes = new Wakeup(clock);
@@ -29,6 +30,10 @@ export class LocalEventLog {
   /** @param recent the failures in memory, which include those of nodes that are down */
   async search(search: FailureSearch, recent: readonly EventRecord[]): Promise<FailureRecord[]> {
     return [...(await this.inTurn(() => searchLog(this.path, search))), ...selectFailures(recent, search)];
+  }
+
+  input(name: string, offset: number): Promise<EventReplies['events-input']> {
+    return this.inTurn(() => readInput(this.inputDirectory, name, offset));
   }
 
   async read(after: EventCursor | undefined, ageMs: number, waits: boolean): Promise<EventReplies['events-read']> {

@@ -1,7 +1,9 @@
-/** Reads this node's event log in bounded pieces. */
+/** Reads this node's event log, and the scheduler inputs that it names, in bounded pieces. */
 import { constants, type Stats } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
-import type { EventCursor, EventPage } from '../../../lib/clients/controller/events.js';
+import { join } from 'node:path';
+import { CibError } from '../../../cib/result/error.js';
+import type { EventCursor, EventPage, EventReplies } from '../../../lib/clients/controller/events.js';
 import { isForeign } from '../../../lib/os/fs/link.js';
 import {
   FAILURE_MARKERS,
@@ -127,4 +129,21 @@ export async function readAfter(
   const first = await withLog(path, (log) => pageAt(log, 0));
   if (!first) return { events: [], cursor, hasGap: false };
   return { ...first, hasGap: first.hasGap || (!rotated && cursor.file !== START.file) };
+}
+
+const INPUT_NAME = /^pe-(?:input|warn|error)-\d+\.bz2$/;
+
+/** @throws CibError `ENXIO` */
+export async function readInput(
+  directory: string,
+  name: string,
+  offset: number,
+): Promise<EventReplies['events-input']> {
+  const read = async ({ handle, status: { size } }: OpenLog) => ({
+    bytes: (await readAt(handle, offset, PIECE_BYTES)).toString('base64'),
+    size,
+  });
+  const piece = INPUT_NAME.test(name) ? await withLog(join(directory, name), read) : undefined;
+  if (!piece) throw new CibError('ENXIO', `scheduler input ${name} not found`);
+  return piece;
 }

@@ -28,6 +28,8 @@ export interface RelayHost {
   /** The path of the event log, and the clock that dates its lines. */
   readonly file: string;
   readonly clock: Clock;
+  /** Where the scheduler saves its inputs. */
+  readonly inputDirectory: string;
   readonly uuid: () => string;
   readonly membership: Pick<Membership, 'self' | 'view' | 'nodes'>;
   readonly group: Pick<MessageGroup<ControllerMessage>, 'send' | 'backlog'>;
@@ -195,9 +197,10 @@ export class EventRelay {
     if (request.kind === 'events-recent') return selectFailures(this.recent, request.search);
     if (request.kind === 'events-sources') return this.sources(request.revision);
     this.log ??= import('./local-log.js').then(
-      ({ LocalEventLog }) => new LocalEventLog(this.host.file, this.host.clock),
+      ({ LocalEventLog }) => new LocalEventLog(this.host.file, this.host.inputDirectory, this.host.clock),
     );
     const log = await this.log;
+    if (request.kind === 'events-input') return log.input(request.input, request.offset);
     return request.kind === 'events-read'
       ? log.read(request.cursor, request.ageMs, request.waits)
       : log.search(request.search, this.recent);

@@ -67,6 +67,8 @@ const NODE_EVENT_REQUESTS = {
     ageMs: number(),
   },
   'events-search': { node: NAME, search: FAILURE_SEARCH },
+  /** A piece of the scheduler input that a `transition` event names. Release 0.10.0 refuses it. */
+  'events-input': { node: NAME, input: text(), offset: COUNT },
 };
 export type NodeEventRequest = VariantsOf<typeof NODE_EVENT_REQUESTS>;
 
@@ -83,6 +85,8 @@ export interface EventReplies {
   /** `now` is the node's time. */
   'events-read': EventPage & { readonly now: number };
   'events-search': readonly FailureRecord[];
+  /** The file's bytes in base64, and its whole size. */
+  'events-input': { readonly bytes: string; readonly size: number };
   'events-sources': { readonly revision: number; readonly sources: readonly EventSource[] };
   'events-recent': readonly FailureRecord[];
 }

@@ -10,7 +10,7 @@ import { configurationMask, QUOTED_LINES, type Quote, quoting } from '../live/qu
 import { isBounded, overlaps, type TimeRange } from '../range.js';
 import { Causes } from './causes/causes.js';
 import { commitsBetween } from './causes/commits.js';
-import { actionName, causeKey, failureText } from './causes/trace.js';
+import { actionName, causeKey, failureText, type Trace } from './causes/trace.js';
 import { detectionMs } from './detection.js';
 import {
   certainlyDownSince,
@@ -211,15 +211,11 @@ export class Analysis {
 
   /**
    * The last interruption of any of these resources that began by `time`, also under a former id. Among overlapping
-   * ones with the same cause, it prefers the longest, and a service outage to the loss of one clone instance.
+   * ones with the same cause or service, it prefers the longest, and a service outage to the loss of one clone instance.
    * @param others matches the ids of further resources
    */
   async last(resources: readonly string[], time: number, others?: RegExp): Promise<Interruption | undefined> {
-    const isNamed = (id: string): boolean =>
-      resources.includes(id) || resources.includes(withoutInstance(id)) || others?.test(id) === true;
-    const candidates = this.outages.filter(
-      ({ resource, laterIds, start }) => start <= time && [resource, ...laterIds].some(isNamed),
-    );
+    const candidates = this.outagesOf(resources, others).filter(({ start }) => start <= time);
     let latest: ClassifiedOutage | undefined;
     while (!latest && candidates.length > 0) latest = await this.classify(candidates.pop() as Outage);
     if (!latest) return undefined;
@@ -231,9 +227,26 @@ export class Analysis {
       if (outage.isPartial || (outage.end?.at ?? time) < latest.outage.start) continue;
       const finding = await this.classify(outage);
       if (!finding || weight(finding) <= weight(chosen)) continue;
-      if ((await this.causes.of(outage)).cause.time === cause.time) chosen = finding;
+      const isDown = outage.end !== undefined || this.evidence.present?.get(latestIdOf(outage))?.isMissing;
+      const isSameService = isDown && finding.service !== undefined && finding.service === latest.service;
+      if (isSameService || (await this.causes.of(outage)).cause.time === cause.time) chosen = finding;
     }
     return this.withOutputs(await this.interruption(chosen));
+  }
+
+  /** The outages of these resources that have not ended, oldest first. */
+  ongoing(resources: readonly string[]): Outage[] {
+    return this.outagesOf(resources).filter(({ end, isPartial }) => !end && !isPartial);
+  }
+
+  traceOf(outage: Outage): Promise<Trace> {
+    return this.causes.of(outage);
+  }
+
+  private outagesOf(resources: readonly string[], others?: RegExp): Outage[] {
+    const isNamed = (id: string): boolean =>
+      resources.includes(id) || resources.includes(withoutInstance(id)) || others?.test(id) === true;
+    return this.outages.filter(({ resource, laterIds }) => [resource, ...laterIds].some(isNamed));
   }
 
   /** @returns undefined if the resource had been deleted before */
@@ -273,9 +286,10 @@ export class Analysis {
     const { end: _, ...unended } = found;
     const outage: Outage = isDeleted ? unended : found;
     const { resource, node, start, end } = outage;
-    const links = [...new Set([...chain, ...(await this.recoveryFailures(outage))])];
-    const placement = await this.placement(outage);
     const now = this.evidence.present?.get(latestIdOf(outage));
+    const copies = found.isPartial && now?.isCloned === false ? [`${resource} was active on another node too`] : [];
+    const links = [...new Set([...chain, ...copies, ...(await this.recoveryFailures(outage))])];
+    const placement = await this.placement(outage);
     const isDisabled = now?.isMissing === false && ![...now.roles.values()].includes(outage.role);
     return {
       resource,

@@ -66,6 +66,7 @@ export interface ResourceState {
   readonly isMissing?: boolean;
   readonly isConfigured: boolean;
   readonly isFenceDevice: boolean;
+  readonly isCloned?: boolean;
   readonly isPromotable: boolean;
   readonly isManaged: boolean;
   /** Its role on the online nodes where the cluster considers it healthy. */

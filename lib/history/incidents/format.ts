@@ -97,7 +97,7 @@ function downtimeLines(downtime: Downtime): string[] {
 }
 
 function withoutDowntime({ resource, partial, deleted, renamedTo, change }: Interruption): string {
-  if (partial) return 'not counted for a single instance of a clone';
+  if (partial) return 'not counted: another instance kept running';
   if (deleted && renamedTo) return `not counted: ${resource} was renamed to ${renamedTo}`;
   if (deleted)
     return change === 'demotion' ? `none: ${resource} is no longer promotable` : `not counted: ${resource} was deleted`;

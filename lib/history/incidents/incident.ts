@@ -74,7 +74,7 @@ export const INTERRUPTION = object({
   to: maybe(text('Node on which it was started or promoted next')),
   start: text('ISO 8601'),
   end: maybe(text('ISO 8601')),
-  partial: flag('It concerns a single instance of a clone, not the service'),
+  partial: flag('Another instance kept running, so it concerns only this one'),
   deleted: flag('The resource, or its promoted role, was removed from the configuration'),
   disabled: maybe(flag('It has not come back, and is now stopped on purpose')),
   renamedTo: maybe(text('Its new id, if it was renamed while it was down, or deleted by a rename')),

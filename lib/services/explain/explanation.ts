@@ -142,7 +142,28 @@ const LAST_CHANGE = object({
   command: text(),
   comment: maybe(text()),
   edits: list('edit', text()),
-  isCause: flag('Its undo would let the resource run. Otherwise it is only the last change of the resource'),
+  isCause: flag('It triggered the outage. Otherwise it is only the last change of the resource'),
+});
+
+const TRIGGER = object(
+  {
+    kind: text('As in the cause of `history why`'),
+    time: text('ISO 8601'),
+    text: text(),
+    revision: maybe(text('Of a commit or rollback')),
+    chain: list('link', text(), 'From the trigger to this resource'),
+  },
+  'The event with which the outage began, by the event log',
+);
+
+export type SettingAuthor = ValueOf<typeof AUTHOR>;
+const AUTHOR = object({
+  id: text('Of the constraint or setting'),
+  revision: text(),
+  time: text('ISO 8601'),
+  user: text(),
+  command: text(),
+  comment: maybe(text()),
 });
 
 /** The reasons for a resource's placement, as data for text or JSON output. */
@@ -161,10 +182,14 @@ export const EXPLANATION = object({
   since: maybe(
     object({ time: text('ISO 8601'), isExact: flag('Otherwise it was down by then') }, 'When it went down or stopped'),
   ),
+  trigger: maybe(TRIGGER),
   change: maybe(LAST_CHANGE),
+  settings: maybe(list('id', text(), 'The constraints and settings among the causes')),
+  authors: maybe(list('author', AUTHOR, 'The last change of each constraint or setting among the causes')),
   staged: maybe(flag('The answer is for the staged edits')),
   standings: list('standing', PRIMITIVE_STATE, 'State of each primitive'),
   nodes: list('node', NODE_SCORE, 'Allocation score of each node'),
+  placement: maybe(list('line', text(), 'What keeps it on its node')),
   tie: maybe(text('How a tie between equal scores was broken')),
   obstacles: list('obstacle', OBSTACLE),
   waits: maybe(list('wait', WAIT, 'Its running operations, or what its actions are waiting for')),

@@ -1,7 +1,7 @@
 /** The columns of `crm get`. They give the type of a row, its JSON schema, the order of the text and the help. */
 
 import { hasSubject } from '../../services/hold.js';
-import { SERVICE_ACTIVITIES, SERVICE_STATES } from '../../services/states.js';
+import { SERVICE_ACTIVITIES, SERVICE_STATES, stateWord } from '../../services/states.js';
 
 export interface Column {
   readonly type: 'text' | 'number' | 'flag';
@@ -19,11 +19,13 @@ const orNull = <Plain extends Column>(column: Plain) => ({ ...column, isNullable
 interface ServiceFacts {
   readonly state: string;
   readonly activity?: string | null | undefined;
+  /** It lacks a member or its primary. */
+  readonly isDown?: boolean | undefined;
 }
 
 /** For people. An activity replaces the state, unless that is a failure. */
-export function shownState({ state, activity }: ServiceFacts, holds: readonly string[]): string {
-  if (!activity) return state === 'running' && hasSubject(holds, 'stop') ? PARTLY_STOPPED : state;
+export function shownState({ state, activity, isDown }: ServiceFacts, holds: readonly string[]): string {
+  if (!activity) return state === 'running' && hasSubject(holds, 'stop') ? PARTLY_STOPPED : stateWord(state, isDown);
   return ['multi-active', 'failed', 'unreachable'].includes(state) ? `${state}, ${activity}` : activity;
 }
 
@@ -119,7 +121,12 @@ export const COLUMNS = {
     unmonitored: orNull(text('Its primitives without a monitor, whose crash goes unnoticed, separated by commas')),
     missing: orNull(
       text(
-        'Its primitives that should run, or have a promoted instance, and do not, separated by commas. With any, the service counts as down',
+        'Its primitives that should run, or have a promoted instance, and do not, separated by commas. With any, the service counts as down, and the text for a terminal says so',
+      ),
+    ),
+    since: orNull(
+      text(
+        'Since when it has run on its nodes, or been promoted there: the last start or promotion. After a refresh, the probe that found it. ISO 8601, in UTC',
       ),
     ),
   },

@@ -1,9 +1,11 @@
 /** One row for each top-level resource. */
 
 import { withoutInstance } from '../../../cib/cluster/find.js';
+import { readEntry } from '../../../cib/cluster/history/record.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesIn } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { type Instance, operationsOn } from '../../../cib/cluster/placement/instances.js';
 import { promotedOf } from '../../../cib/cluster/placement/services.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { accountOf, nodeNames } from '../../services/account.js';
@@ -13,7 +15,7 @@ import { awaitsRelease, holdsOn } from '../../services/holds.js';
 import { isSettled, SERVICE_STATES, type ServiceState } from '../../services/states.js';
 import { unmonitoredAmong } from '../../services/unmonitored.js';
 import { activityOf, changesByService } from './activity.js';
-import type { Row } from './columns.js';
+import { type Row, timeCell } from './columns.js';
 import { type RowSelection, selects } from './selection.js';
 
 /** Trouble that nothing is repairing comes first. Among healthy services, those with failures and then with holds do. */
@@ -21,6 +23,17 @@ function rankOf(service: Resource, { state, failures, holds, activity }: Row<'se
   const unsettled = SERVICE_STATES.indexOf('stopped');
   if (!isSettled(state)) return SERVICE_STATES.indexOf(state as ServiceState) + (activity === null ? 0 : unsettled);
   return 2 * unsettled + (failures > 0 ? 0 : awaitsRelease(service, holdsInColumn(holds)) ? 1 : 2);
+}
+
+/** When its last instance, or else its last promoted one, got its role. In seconds since 1970; 0 if unknown. */
+function servingSince(instances: readonly Instance[]): number {
+  const promoted = promotedOf(instances);
+  const serving = promoted.length > 0 ? promoted : instances;
+  if (serving.some(({ state }) => state !== 'active')) return 0;
+  return serving
+    .flatMap(({ primitive, place }) => operationsOn(primitive, place).map(readEntry))
+    .filter(({ interval, hasEnded, failed, action }) => interval === 0 && hasEnded && (!failed || action === 'monitor'))
+    .reduce((last, { time, took }) => Math.max(last, Math.floor((time + took) / 1000)), 0);
 }
 
 /**
@@ -54,6 +67,7 @@ export function serviceRows(
       activity: changes && !isSettled(state) ? activityOf(primitives, changes.get(top.id) ?? [], ownFailures) : null,
       unmonitored: unmonitoredAmong(primitives).join(',') || null,
       missing: missingIn(account).join(',') || null,
+      since: missingIn(account).length > 0 ? null : timeCell(servingSince(instances)),
     };
     return { row, rank: rankOf(top, row) };
   });

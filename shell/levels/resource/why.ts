@@ -20,7 +20,7 @@ export const WHY = command({
   later: true,
   readsStatus: true,
   summary: 'Explain why a resource runs where it does, or does not run',
-  help: 'Says in at most ten lines what is down and since when, the cause, the change that led to it, and the command that would repair it, found by simulation. That command may be the undo of the change. For root and hacluster, it quotes the output of the failed or slow operation. --full and JSON also have the planned actions, the dependencies, and the score on each node. With a node, explains that node, and looks for the smallest change that would move the resource there or away. With staged edits, it answers for the configuration that they would give. For an outage that has ended, see `history why`.',
+  help: 'Says in at most ten lines what is down and since when, the event that triggered the outage, what blocks the recovery and who set that, and the command that would repair it, found by simulation. For a running resource, it says what keeps it on its node. The trigger, the exact time and the output of a failed or slow operation come from the event logs, which only root and hacluster may read. --full and JSON also have the planned actions, the dependencies, and the score on each node. With a node, explains that node, and looks for the smallest change that would move the resource there or away. With staged edits, it answers for the configuration that they would give. For an outage that has ended, see `history why`.',
   examples: ['why web', 'why web beta', 'why web --full'],
   effect: 'inspects',
   grammar: optionsAnd(OPTIONS, selectionAndNode()),

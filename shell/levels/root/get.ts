@@ -153,7 +153,7 @@ export const GET = command<Query, Rows | string>({
     const onTerminal = (): string => {
       if (rows.length === 0) return `No ${name}\n`;
       if (name === 'constraints') return constraintsTable(rows as Row<'constraints'>[], console);
-      if (name === 'services') return servicesTable(rows as Row<'services'>[], console);
+      if (name === 'services') return servicesTable(rows as Row<'services'>[], console, session.now().getTime());
       return rowsTable(columns, rows, console, EXPENDABLE[name]);
     };
     return { value: tabSeparated(columns, rows, hasHeader), onTerminal };

@@ -1,6 +1,7 @@
 /** The rows of `get` as text. */
 import { scoreText } from '../../../cib/number/score.js';
 import { formatInterval } from '../../../cib/time/interval.js';
+import { recentTimeText } from '../../../cib/time/text.js';
 import { holdsInColumn, summarisedHolds } from '../../../lib/services/hold.js';
 import { type Cell, type Row, shownState, type TableName } from '../../../lib/status/rows/columns.js';
 import type { Console } from '../../console.js';
@@ -75,17 +76,19 @@ export function rowsTable(
   return linesText([lineOf(({ heading }) => heading), ...lines]);
 }
 
-export function servicesTable(rows: readonly Row<'services'>[], terminal: Terminal): string {
+export function servicesTable(rows: readonly Row<'services'>[], terminal: Terminal, now: number): string {
   const compact = rows.map((row) => ({
     ...row,
-    state: shownState(row, holdsInColumn(row.holds)),
+    state: shownState({ ...row, isDown: row.missing !== null }, holdsInColumn(row.holds)),
     holds: row.holds && summarisedHolds(holdsInColumn(row.holds)).join(','),
     missing: row.state === 'degraded' ? row.missing : null,
+    since: row.since && recentTimeText(Date.parse(row.since), now),
   }));
   return rowsTable(
-    ['id', 'state', 'nodes', 'promoted', 'missing', 'failures', 'holds', 'unmonitored'],
+    ['id', 'state', 'nodes', 'promoted', 'missing', 'failures', 'holds', 'unmonitored', 'since'],
     compact,
     terminal,
+    ['since'],
   );
 }
 

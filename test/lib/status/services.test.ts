@@ -137,7 +137,10 @@ t.test('a terminal shows the activity as the state, and summarises routine bans,
   });
   const { run, output } = bench(t.testdir(), { cib, now: NOW, rows: 40, answers: [] });
   await run('get services a b c');
-  t.match(output(), /\na +moving .*\nc +running .* ban:n3 +c\nb +running .* ban-promoted:3 nodes +b\n$/);
+  t.match(
+    output(),
+    /\na +moving .*\nc +running .* ban:n3 +c +\S+ \S+\nb +running .* ban-promoted:3 nodes +b +\S+ \S+\n$/,
+  );
 });
 
 t.test('an optional order does not choose the root of the tree', async (t) => {
@@ -188,7 +191,7 @@ t.test('nothing is recovering while fencing fails', async (t) => {
     now: NOW,
   });
   await run('get services a');
-  t.match(output(), /^a\tunreachable\t.*\t-\ta\ta\n$/);
+  t.match(output(), /^a\tunreachable\t.*\t-\ta\ta\t-\n$/);
 });
 
 t.test('a recovery in place lasts until the last member has started', async (t) => {
@@ -203,7 +206,7 @@ t.test('a recovery in place lasts until the last member has started', async (t) 
     now: NOW,
   });
   await run('get services g');
-  t.match(output(), /^g\tchanging\t.*\trecovering\ta,b\tb\n$/);
+  t.match(output(), /^g\tchanging\t.*\trecovering\ta,b\tb\t-\n$/);
 });
 
 t.test('a clone with two primaries is not moved, since either could be meant', async (t) => {
@@ -215,4 +218,36 @@ t.test('a clone with two primaries is not moved, since either could be meant', a
   const { run, output } = bench(t.testdir(), { cib, now: NOW });
   await run('resource move dbs n3');
   t.match(output(), 'multiple nodes');
+});
+
+t.test('the last column says since when a service has run, or been promoted, on its node', async (t) => {
+  const resources = `<group id="g">${A}${primitive('b')}</group>${primitive('c')}${clone('db', { promotable: 'true' })}`;
+  const history = ['n1 a start old', 'n1 b start', 'n1 db promote old', 'n2 db start'];
+  const { run, output } = bench(t.testdir(), { cib: clusterOf({ resources, history }), now: NOW });
+  await run('get services g c dbs');
+  t.same(
+    output()
+      .trimEnd()
+      .split('\n')
+      .map((line) => line.replace(/\t.*\t/, ' '))
+      .sort(),
+    ['c -', 'dbs 2025-12-31T00:00:00Z', 'g 2025-12-31T23:59:58Z'],
+  );
+});
+
+t.test('a clone without a primary has the same word in every view, and its JSON state', async (t) => {
+  const cib = clusterOf({ resources: clone('db', { promotable: 'true' }), history: everywhere('db') });
+  for (const [line, word] of [
+    ['get services dbs', /^dbs +down /m],
+    ['describe dbs', /^State: +down\b/m],
+    ['resource why dbs', /^dbs is down\b/],
+    ['resource why dbs --full', /^dbs is down\b/],
+  ] as const) {
+    const text = bench(t.testdir(), { cib, now: NOW, rows: 40, answers: [] });
+    await text.run(line);
+    t.match(text.output(), word, line);
+    const json = bench(t.testdir(), { cib, now: NOW, options: { format: 'json' } });
+    await json.run(line);
+    t.equal([JSON.parse(json.stdout()).result].flat()[0].state, 'degraded', line);
+  }
 });

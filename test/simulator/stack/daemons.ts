@@ -11,13 +11,15 @@ import { hasLeftResourcesRunning } from '../../../daemon/fencer/left-running.js'
 import { SecretSource } from '../../../lib/agents/secret-source.js';
 import { attributesOver } from '../../../lib/clients/attributes/live.js';
 import type { LiveClient } from '../../../lib/clients/cib/client.js';
+import { concerns } from '../../../lib/clients/cib/touches.js';
 import { executorOver } from '../../../lib/clients/executor/live.js';
 import { fencerOver } from '../../../lib/clients/fencer/live.js';
 import type { Membership } from '../../../lib/clients/membership/membership.js';
 import { connectWithRetry, reconnecting } from '../../../lib/clients/retry.js';
 import type { SchedulingRequest } from '../../../lib/clients/scheduler/scheduler.js';
-import { readConfiguration } from '../../../lib/fencing/configuration.js';
+import { FENCING, readConfiguration } from '../../../lib/fencing/configuration.js';
 import type { DaemonService } from '../../../lib/ipc/service.js';
+import type { ClusterEvent } from '../../../lib/os/logging/events.js';
 import { PANIC } from '../../../lib/os/processes/panic.js';
 import type { LocalSystem } from '../../../lib/os/processes/system.js';
 import { graphXml } from '../../../lib/scheduler/graph/graph-xml.js';
@@ -67,7 +69,10 @@ export function openMembership({ site, machine, process, system }: Spawned): Mem
 async function runCib(spawned: Spawned): Promise<Driver> {
   const { site, machine, process, system, env } = spawned;
   const { name } = machine.node;
-  const log = (text: string) => site.note(`${name} cib ${text}`);
+  const log = (text: string, event?: ClusterEvent): void => {
+    site.eventLogs?.record(name, 'pacemaker-based', event);
+    site.note(`${name} cib ${text}`);
+  };
   const membership = openMembership(spawned);
   const health = site.diskFaults.of(name);
   const run = env['METRONOME_RUN'] as string;
@@ -95,14 +100,25 @@ async function runFencer(spawned: Spawned): Promise<DaemonService> {
     boot: machine.bootId,
     followsCib: true,
     panic: () => process.exit(PANIC),
-    log(level, text) {
+    log(level, text, event) {
+      if (!process.hasCrashed) site.eventLogs?.record(node.name, 'pacemaker-fenced', event);
       if (level !== 'info' && !process.hasCrashed) site.note(`${node.name} fencer ${level}: ${text}`);
     },
   });
   fencer.driver.onEvent((event) => event.kind === 'fenced' && site.onFencingResult(event.action));
+  const reader = { node: node.name, now: process.clock.now(), watchdogSeconds: machine.watchdogSeconds };
+  if (site.configuration.followsDevices) {
+    const read = async (): Promise<void> =>
+      fencer.driver.configure(readConfiguration(parseXml(await client.queryText({ operation: 'query' })), reader));
+    await client.subscribe(
+      ({ patch }) => concerns(patch, FENCING) && fencer.driver.awaitConfiguration(read()),
+      FENCING,
+    );
+    await read();
+    return fencer.driver;
+  }
   // Operators change nothing that concerns the fencer, so it reads the initial CIB.
   const nodes = site.hosts.map(({ id, name }) => `<node id="${id}" uname="${name}"/>`);
-  const reader = { node: node.name, now: process.clock.now(), watchdogSeconds: machine.watchdogSeconds };
   const configuration = readConfiguration(parseXml(cib.replace('<nodes>', `$&${nodes.join('')}`)), reader);
   // It accepts requests before it has read the CIB.
   process.after(site.random.between(0, fenceAgentMs.metadata / 3), () => fencer.driver.configure(configuration));
@@ -146,7 +162,7 @@ async function runAttributes(spawned: Spawned): Promise<DaemonService> {
     membership: openMembership(spawned),
     pid: system.pid,
     clock: process.clock,
-    log() {},
+    log: (_level, _text, event) => site.eventLogs?.record(machine.node.name, 'pacemaker-attrd', event),
     isRespawned: env['PCMK_respawned'] === 'true',
     standAlone: false,
     findRemote: (name) => section.findRemote(name),
@@ -158,12 +174,13 @@ async function runAttributes(spawned: Spawned): Promise<DaemonService> {
   return driver;
 }
 
-async function runScheduler({ site: { random }, process }: Spawned): Promise<DaemonService> {
+async function runScheduler({ site: { random, eventLogs }, process }: Spawned): Promise<DaemonService> {
   return {
     request: (body) =>
       new Promise((resolve) => {
         const duration = random.between(1, random.chance(0.1) ? 2000 : 30);
-        process.after(duration, () => resolve({ graph: calculate(body as SchedulingRequest) }));
+        const request = body as SchedulingRequest;
+        process.after(duration, () => resolve({ graph: calculate(request), inputFile: eventLogs?.save(request) }));
       }),
   };
 }
@@ -191,6 +208,7 @@ function runController(spawned: Spawned): Promise<ControllerDriver> {
       const node = machine.node.name;
       const at = clock.now();
       site.note(`${node} ${level}: ${text}`);
+      site.eventLogs?.record(node, 'pacemaker-controld', event);
       if (event) site.events.push({ ...event, at, time: new Date(at).toISOString(), node, program: 'controller' });
     },
     uuid: () => site.uuid(),

@@ -45,6 +45,10 @@ export interface Features {
   readonly hasUnit?: boolean;
   /** The actions of fence devices go through the fencer, not to a simulated agent. Only scenarios have that. */
   readonly runsDevices?: boolean;
+  /** Clients can read the event logs and the scheduler's inputs. Only scenarios have that. */
+  readonly hasEventLogs?: boolean;
+  /** The fencers follow changes of the configuration. Only scenarios have that. */
+  readonly followsDevices?: boolean;
   /** `db`, with its promotion score on each node. */
   readonly promotionScores: readonly number[] | undefined;
   /** Its agent sets these scores as node attributes. Otherwise they are constraints. */

@@ -135,7 +135,10 @@ export class Machine {
       clock: process.clock,
       runDirectory: RUN_DIRECTORY,
       boot: this.bootId,
-      log: (level, text) => level !== 'info' && site.note(`${this.node.name} launcher ${level}: ${text}`),
+      log: (level, text, event) => {
+        site.eventLogs?.record(this.node.name, 'pacemakerd', event);
+        if (level !== 'info') site.note(`${this.node.name} launcher ${level}: ${text}`);
+      },
       uuid: () => site.uuid(),
       spawn: (name, environment, ended) => this.spawn(process, name, environment, ended),
       openMembership: async () => openMembership(spawned),
@@ -148,6 +151,7 @@ export class Machine {
       },
       exit: (status) => process.exit(status),
     });
+    site.eventLogs?.record(this.node.name, 'pacemakerd', { kind: 'started' });
     this.launcher = process;
     this.launcherDriver = driver;
     process.onStop = () => driver.shutDown();
@@ -207,7 +211,8 @@ export class Machine {
   async connect(client: Process, daemon: Daemon, program?: string): Promise<Connection> {
     const service = this.services.get(daemon) as DaemonService | undefined;
     if (!service) throw new CibError('ENOTCONN');
-    return connect(client, this.processes.get(daemon) as Process, service, this.site.random, program);
+    const served = (daemon === 'controller' && this.site.eventLogs?.serving(this.node.name, service)) || service;
+    return connect(client, this.processes.get(daemon) as Process, served, this.site.random, program);
   }
 
   /** @throws CibError `ENOTCONN` */

@@ -17,8 +17,11 @@ export const SERVICES = ['data', 'ip', 'web'];
 export class Shop {
   protected readonly site: Site;
 
-  constructor(protected readonly random: Random) {
-    this.site = new Site(random, { ...PLAIN, resourceDefaults: { 'resource-stickiness': 100 } });
+  constructor(
+    protected readonly random: Random,
+    features = PLAIN,
+  ) {
+    this.site = new Site(random, { ...features, resourceDefaults: { 'resource-stickiness': 100 } });
   }
 
   protected async until(holds: () => boolean): Promise<void> {

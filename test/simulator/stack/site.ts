@@ -14,6 +14,7 @@ import { Timeline } from '../timeline.js';
 import { type Configuration, configure, REMOTE } from './configuration.js';
 import { DampenedAttribute } from './dampening.js';
 import { DiskFaults } from './disk-faults.js';
+import { EventLogs } from './event-logs.js';
 import type { Features } from './features.js';
 import { type Guest, guestsOf } from './guests.js';
 import { LongActions } from './long-actions.js';
@@ -49,6 +50,7 @@ export class Site {
   readonly guest: RemoteHost;
   readonly remotes: ReadonlyMap<string, RemoteHost>;
   readonly qdevice: Qdevice | undefined;
+  readonly eventLogs: EventLogs | undefined;
   readonly dampened = new DampenedAttribute(this);
   readonly longActions = new LongActions(this);
   readonly scores: AgentScores;
@@ -111,6 +113,7 @@ export class Site {
     this.nodelist = this.hosts.slice(0, -1);
     for (const [at, offset] of features.clockOffsets.entries()) this.clockOffsets.set(`node${at + 1}`, offset);
     this.qdevice = features.hasQdevice ? new Qdevice(this) : undefined;
+    this.eventLogs = features.hasEventLogs ? new EventLogs(this) : undefined;
     this.scores = new AgentScores(this);
     this.settings = new Map(features.nodeSettings.map((settings, at) => [`node${at + 1}`, settings]));
     this.membership = new FakeMembership(this.timeline, this.random, this.nodelist, {

@@ -10,7 +10,7 @@ import { schedule } from '../../../scheduler/schedule.js';
 import type { Input } from '../../../simulation/causes/difference.js';
 import type { FetchInputs, Span } from '../../report/request.js';
 import type { Report } from '../../timeline/report.js';
-import type { Fact, SavedInputs, Transition } from '../evidence.js';
+import { type Fact, ofKind, type SavedInputs, type Transition } from '../evidence.js';
 import { LruCache } from '../lru-cache.js';
 
 const MAX_CACHED_INPUTS = 16;
@@ -22,10 +22,13 @@ const FIRST_MARGIN_MS = 2000;
 const SAVING_MS = 10_000;
 
 /** Returns undefined if the file is missing or unreadable. The analysis then reports the gap. */
-export async function readCib(file: string | undefined, now: number): Promise<Input | undefined> {
-  if (file === undefined || !existsSync(file)) return undefined;
+export const readCib = async (file: string | undefined, now: number): Promise<Input | undefined> =>
+  file === undefined || !existsSync(file) ? undefined : parseInput(readText(file), now);
+
+/** Returns undefined if the text cannot be read, or is no CIB. */
+export async function parseInput(reading: Promise<string>, now: number): Promise<Input | undefined> {
   try {
-    const text = await readText(file);
+    const text = await reading;
     const { root: cib } = await upgradeConfigured(parseDocument(text));
     if (!cib.child('configuration')) return undefined;
     // `execution-date` is in whole seconds. Use the log's milliseconds to order the input within that second.
@@ -37,6 +40,32 @@ export async function readCib(file: string | undefined, now: number): Promise<In
   }
 }
 
+/** Caches the inputs of the logged transitions, and reads none whose file a later one has overwritten. */
+export function loggedInputs(transitions: readonly Transition[], read: SavedInputs['of']): SavedInputs['of'] {
+  const cache = new LruCache<Transition, Promise<Input | undefined>>(MAX_CACHED_INPUTS);
+  // A series of inputs wraps around. Consecutive transitions share a file only if their inputs are equal.
+  const isOverwritten = (transition: Transition): boolean => {
+    const later = transitions.filter(({ node, at }) => node === transition.node && at > transition.at);
+    const next = later.findIndex(({ input }) => input !== transition.input);
+    return next >= 0 && later.slice(next).some(({ input }) => input === transition.input);
+  };
+  return (transition) => cache.get(transition, async () => (isOverwritten(transition) ? undefined : read(transition)));
+}
+
+/** The input that shows best what was running when the logs begin. */
+export async function initialInput(inputs: SavedInputs, facts: readonly Fact[]): Promise<Input | undefined> {
+  // After a restart of all nodes, the first input has no history.
+  if (facts.find(({ kind }) => kind === 'started' || kind === 'transition')?.kind === 'started') {
+    const earlier = await inputs.beforeLogs();
+    if (earlier && schedule(earlier.cib, earlier).changes.length === 0) return earlier;
+  }
+  for (const transition of ofKind(facts, 'transition')) {
+    const input = await inputs.of(transition);
+    if (input) return input;
+  }
+  return undefined;
+}
+
 function compareVersions(...inputs: readonly [Input, Input]): number {
   const [a = [], b = []] = inputs.map(({ cib }) =>
     ['admin_epoch', 'epoch', 'num_updates'].map((name) => Number(cib.get(name))),
@@ -45,7 +74,7 @@ function compareVersions(...inputs: readonly [Input, Input]): number {
 }
 
 export class ReportInputs implements SavedInputs {
-  private readonly cache = new LruCache<Transition, Promise<Input | undefined>>(MAX_CACHED_INPUTS);
+  readonly of: SavedInputs['of'];
   private earlier: Promise<Input | undefined> | undefined;
   private readonly fetched: (Span & { readonly node: string })[] = [];
 
@@ -55,11 +84,8 @@ export class ReportInputs implements SavedInputs {
     private readonly transitions: readonly Transition[],
     private readonly begin: number,
     private readonly fetch?: FetchInputs,
-  ) {}
-
-  of(transition: Transition): Promise<Input | undefined> {
-    return this.cache.get(transition, async () => {
-      if (this.isOverwritten(transition)) return undefined;
+  ) {
+    this.of = loggedInputs(transitions, async (transition) => {
       const file = join(this.directoryOf(transition.node), basename(transition.input));
       if (!existsSync(file)) await this.fetchAround(transition);
       return readCib(file, transition.at);
@@ -79,20 +105,6 @@ export class ReportInputs implements SavedInputs {
   beforeLogs(): Promise<Input | undefined> {
     this.earlier ??= this.findEarlier();
     return this.earlier;
-  }
-
-  /** The input that shows best what was running when the logs begin. */
-  async initial(facts: readonly Fact[]): Promise<Input | undefined> {
-    // After a restart of all nodes, the first input has no history.
-    if (facts.find(({ kind }) => kind === 'started' || kind === 'transition')?.kind === 'started') {
-      const earlier = await this.beforeLogs();
-      if (earlier && schedule(earlier.cib, earlier).changes.length === 0) return earlier;
-    }
-    for (const transition of this.transitions) {
-      const input = await this.of(transition);
-      if (input) return input;
-    }
-    return undefined;
   }
 
   private directoryOf(node: string): string {
@@ -117,12 +129,5 @@ export class ReportInputs implements SavedInputs {
       }
     }
     return latest;
-  }
-
-  /** A series of inputs wraps around. Consecutive transitions share a file only if their inputs are equal. */
-  private isOverwritten(transition: Transition): boolean {
-    const later = this.transitions.filter(({ node, at }) => node === transition.node && at > transition.at);
-    const next = later.findIndex(({ input }) => input !== transition.input);
-    return next >= 0 && later.slice(next).some(({ input }) => input === transition.input);
   }
 }

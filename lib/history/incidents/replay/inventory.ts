@@ -30,6 +30,7 @@ export function inventoryOf({ resources }: Cluster, missing?: ReadonlySet<string
       ...(missing && { isMissing: missing.has(configuredIdOf(primitive)) }),
       isConfigured: !removed || sibling?.isConfigured === true,
       isFenceDevice: fenceDevice,
+      isCloned: ['clone', 'bundle'].includes(outermost(primitive).kind),
       isPromotable: (!removed && topResource(primitive).promotable) || sibling?.isPromotable === true,
       isManaged: managed && sibling?.isManaged !== false,
       roles,

@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import t from 'tap';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import { outputMask } from '../../../../cib/options/secret-text.js';
@@ -84,7 +85,7 @@ t.test('only those who may read the event log get events', async (t) => {
     { privileged: true, remoteNode: 'container' },
   ];
   for (const caller of callers)
-    for (const kind of ['events-read', 'events-search', 'events-recent', 'events-sources'])
+    for (const kind of ['events-read', 'events-search', 'events-input', 'events-recent', 'events-sources'])
       t.throws(() => service.request({ kind }, caller as unknown as Caller), { code: 'EACCES' });
   for (const context of [
     ...callers.map((caller) => contextOf(caller)),
@@ -96,6 +97,21 @@ t.test('only those who may read the event log get events', async (t) => {
   t.throws(() => service.request({ kind: 'events-read', node: 'b' }, { privileged: true } as Caller), {
     code: 'EPROTO',
   });
+});
+
+t.test('a scheduler input of any node is read in pieces, and no other file', async (t) => {
+  const { b, service } = startRelays(t);
+  const content = Buffer.from(Array.from({ length: 200_000 }, (_, at) => at % 251));
+  writeFileSync(join(dirname(b.file), 'pe-input-7.bz2'), content);
+  b.log(failedStart('b', 1, 'private'));
+  const read = async (input: string, offset: number) =>
+    service.request({ kind: 'events-input', node: 'b', input, offset }, { privileged: true } as Caller);
+  const first = (await read('pe-input-7.bz2', 0)) as { bytes: string; size: number };
+  const head = Buffer.from(first.bytes, 'base64');
+  t.ok(head.length < first.size);
+  const { bytes } = (await read('pe-input-7.bz2', head.length)) as { bytes: string };
+  t.ok(Buffer.concat([head, Buffer.from(bytes, 'base64')]).equals(content));
+  for (const name of ['b', './pe-input-7.bz2', 'pe-input-8.bz2']) await t.rejects(read(name, 0), { code: 'ENXIO' });
 });
 
 t.test('Pacemaker is named', async (t) => {

@@ -72,7 +72,14 @@ export function startRelays(t: Test) {
     const membership = { self, view: { sequence: 1, members: MEMBERS, quorate: true }, nodes: async () => MEMBERS };
     const file = join(directory, self.name);
     const group = { send, backlog: 0 };
-    const relay = new EventRelay({ file, clock, uuid: () => crypto.randomUUID(), membership, group });
+    const relay = new EventRelay({
+      file,
+      inputDirectory: directory,
+      clock,
+      uuid: () => crypto.randomUUID(),
+      membership,
+      group,
+    });
     const log = (event: ClusterEvent, time?: number): void => {
       appendFileSync(file, lineOf(event, time));
       relay.noteLogged(event);

@@ -24,8 +24,8 @@ export class StackCluster implements Cluster {
   readonly reality: Reality;
   readonly site: Site;
 
-  constructor(initial: Element, events: ClusterEvents, seed: number) {
-    const site = new Site(new Random(seed), PLAIN);
+  constructor(initial: Element, events: ClusterEvents, seed: number, features = PLAIN) {
+    const site = new Site(new Random(seed), features);
     // Loading a schema takes real time, which would make runs irreproducible.
     Object.assign(site.configuration, { cib: serialize(initial.clone().set('validate-with', 'none')) });
     site.fault = (node, action) => events.fails(node, action);

@@ -12,7 +12,8 @@ const ACTIONS = ['start', 'stop', 'promote', 'demote', 'meta-data'].map(
 const AGENT = `#!/bin/sh
 case $1 in
 meta-data) echo '<resource-agent name="Service"><version>1.1</version>
-<parameters><parameter name="state"><content type="string"/></parameter></parameters>
+<parameters><parameter name="state"><content type="string"/></parameter>
+<parameter name="config"><content type="string"/></parameter></parameters>
 <actions>${ACTIONS.join('')}<action name="monitor" timeout="20s" interval="2s"/></actions></resource-agent>' ;;
 start | stop) echo "$1 $OCF_RESOURCE_INSTANCE" >>"$OCF_ROOT/runs" ;;
 monitor) exit 7 ;;

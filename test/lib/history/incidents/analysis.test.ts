@@ -702,3 +702,22 @@ t.test('a temporary stop is named by its purpose, and a removal by the commit of
     t.match(await why(analyse(facts, { inputs })), { cause: { revision }, chain: [link] });
   }
 });
+
+t.test("a group's interruption is that of its member that was down longest", async (t) => {
+  const member = { ...(presentWith({}).get('web') as ResourceState), service: 'g' };
+  const facts = [
+    operation(1, 'a', 'start', 'ip'),
+    operation(10, 'a', 'monitor', 'web', FAILED_MONITOR),
+    operation(24, 'a', 'stop', 'ip'),
+    operation(25, 'b', 'start', 'ip'),
+    operation(26, 'b', 'start'),
+  ];
+  const analysis = analyse(facts, { present: new Map(['ip', 'web'].map((id) => [id, member])) });
+  t.match(await analysis.last(['ip', 'web'], 30_000), { resource: 'web', downtime: { seconds: 16 } });
+});
+
+t.test('the end of a second copy is not that of an instance of a clone', async (t) => {
+  const facts = [operation(10, 'b', 'monitor'), operation(20, 'b', 'stop')];
+  const found = await why(analyse(facts, { present: presentWith({ isCloned: false }) }));
+  t.match(found && interruptionText(found), /web was active on another node too\n.*another instance kept running/s);
+});

@@ -133,7 +133,10 @@ t.test('describe shows when a ban ends, in crm syntax', async (t) => {
 t.test('no stop is announced that cannot happen', async (t) => {
   const lost = cibOf({ resources: x, active: { x: 'n1' }, options: { 'fencing-enabled': 'true' } });
   const unclean = lost.replace(/in_ccm="\w+" crmd="\w+"/, 'in_ccm="false" crmd="offline"');
-  t.match(explanationText(whyIn(unclean)), /^x is running; it has to stop, but cannot.*n1, which is unclean/s);
+  t.match(
+    explanationText(whyIn(unclean)),
+    /^x is unreachable: it may still be running; it has to stop, but cannot.*n1, which is unclean/s,
+  );
   const unmanaged = primitive('x', meta('x', { 'is-managed': 'false' }));
   const twice = cibOf({ resources: unmanaged, active: { x: 'n1', COPY: 'n2' } }).replaceAll('COPY', 'x');
   for (const node of ['n1', 'n2']) {

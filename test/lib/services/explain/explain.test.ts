@@ -186,7 +186,9 @@ t.test('obstacles', (t) => {
     const [verdict = '', ...first] = explanationText(explanation).split('\n');
     t.match(
       verdict,
-      kind === 'joining' ? /x is not running yet: its start is waiting/ : /x is not running, and no start is scheduled/,
+      kind === 'joining'
+        ? /x is not running yet: its start is waiting/
+        : /x is (?:down|stopped), and no start is scheduled/,
     );
     t.match(first.slice(0, 4).join('\n'), text, `${what}, in the first lines`);
   }
@@ -311,7 +313,7 @@ t.test('recovery of a failed resource', (t) => {
   t.same(explanation.standings[0]?.failures, ['monitor on n1: Not running: gone']);
   t.match(
     explanationText(explanation),
-    /^x is running, and will be restarted\.\n {2}x: Started on n1, failed \(monitor on n1: Not running: gone\) \[stop on n1; start on n1\]\n/,
+    /^x is failed: it will be restarted\.\n {2}x: Started on n1, failed \(monitor on n1: Not running: gone\) \[stop on n1; start on n1\]\n/,
   );
   t.same(why(situation, 'x').standings[0]?.failures, [], 'what is past is not told');
   t.end();

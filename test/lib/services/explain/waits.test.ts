@@ -152,7 +152,7 @@ t.test('why names only the waits that concern the resource', async (t) => {
   t.match(explanationText(why(STARTING, 'y')), 'y: starting on n2, then Started on n2');
   t.has(why(STARTING, 'y').waits, [{ since: '2025-12-31T23:53:20Z', deadline: '2026-01-01T00:03:20Z' }]);
   t.match(explanationText(why(STARTING, 'y', 'n1')), /^y is not running on n1/);
-  t.match(explanationText(why(LOST, 'x')), /^x may still be running on n3/);
+  t.match(explanationText(why(LOST, 'x')), /^x is unreachable: it may still be running on n3/);
   t.equal(why({ ...STARTING, active: { x: 'n1' } }, 'x').waits, undefined);
   t.equal(why({ ...FENCED, states: COROSYNC_ONLY, active: { x: 'n1' } }, 'x').waits, undefined);
   const ordered: Incident = {
