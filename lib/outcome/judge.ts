@@ -13,7 +13,7 @@ import { isReprobe } from '../scheduler/actions/reprobes.js';
 import { ownerOf } from '../scheduler/graph/deferral.js';
 import { dependantsIn } from '../scheduler/graph/probe-effects.js';
 import { allowedBy, type Demand, nameOf, toRun, willRun, workingCount } from '../services/demands.js';
-import { absenceOf } from '../services/lifts.js';
+import { absenceOf } from '../services/obstacles/edits.js';
 import { activeNodes, instancesNamed } from '../services/presence.js';
 import type { Shortfall } from '../services/shortfalls.js';
 import { dependsOnAgents, outageLines, type Unmet, unmet } from '../services/unmet.js';

@@ -5,8 +5,9 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { sectionIn } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import type { Copy, Lift } from '../services/copy.js';
-import { absenceOf, cleanUp, requestsSince } from '../services/lifts.js';
+import { absenceOf, cleanUp } from '../services/obstacles/edits.js';
 import { instancesNamed } from '../services/presence.js';
+import { requestsSince } from '../services/requests.js';
 import type { Expectation } from './expectation.js';
 import { fencedSince } from './placement.js';
 

@@ -26,7 +26,9 @@ import {
   willRun,
 } from '../services/demands.js';
 import { lastingExcess } from '../services/excess.js';
-import { AGENTS, requestsSince, waitsIn } from '../services/lifts.js';
+import { AGENTS } from '../services/obstacles/attributes.js';
+import { waitsIn } from '../services/obstacles/views.js';
+import { requestsSince } from '../services/requests.js';
 import { type Shortfall, shortfallsOf } from '../services/shortfalls.js';
 
 export interface Change {

@@ -14,7 +14,7 @@ import { isRelocation } from '../../cib/references/relocation.js';
 import type { Element } from '../../cib/xml/element.js';
 import { releaseGarbage } from '../os/garbage.js';
 import { orderingCycles } from '../scheduler/orderings/cycles.js';
-import { constraintOf } from '../services/explain/edit.js';
+import { constraintOf } from '../services/explain/rule.js';
 import { unmonitoredAmong } from '../services/unmonitored.js';
 import type { ActionTimes } from '../simulation/execute.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';

@@ -12,8 +12,8 @@ import { configuredIdOf, governorsOf, promotedOf, wantedRole } from '../../cib/c
 import { holdOn } from '../../cib/cluster/waits/holds.js';
 import { isRemovalHold } from '../../cib/merge/holds.js';
 import { groupBy } from '../../cib/order/lists.js';
+import { bansOn, thresholdNodes } from './bans.js';
 import { excessAmong } from './excess.js';
-import { bansOn, thresholdNodes } from './holds.js';
 import { gapsOf, missingNeeds } from './needs.js';
 import type { ServiceState } from './states.js';
 

@@ -6,13 +6,15 @@ import type { Obstacle } from './explain/explanation.js';
 
 export interface Cause {
   /** A `prerequisite` is a resource that has to start first. */
-  readonly kind: Obstacle['kind'] | Source | 'standby' | 'prerequisite';
+  readonly kind: Obstacle['kind'] | Source | 'standby' | 'attribute' | 'prerequisite';
   readonly resource: string;
   /** The node that it excludes. Without one, it holds for all nodes. */
   readonly node?: string;
   /** It excludes only the promotion there. */
   readonly isOfPromotion?: boolean;
   readonly text: string;
+  /** The id of the constraint, rule or pair that sets it. */
+  readonly setBy?: string | undefined;
   /** If it follows from the state of another resource: the causes of that. */
   readonly because?: readonly Cause[];
 }

@@ -9,15 +9,15 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { memoized } from '../../cib/order/memo.js';
 import { schedule } from '../scheduler/schedule.js';
+import { bansOn } from './bans.js';
 import { type Cause, NODE_STATES } from './cause.js';
 import { dependenciesOf } from './explain/chain.js';
-import { constraintOf } from './explain/edit.js';
 import type { NodeAccount, Part } from './explain/explanation.js';
-import { blockersOf, obstaclesOf } from './explain/obstacles.js';
-import { ruleFacts } from './explain/rule.js';
+import { blockersOf } from './explain/prerequisites.js';
+import { constraintOf, ruleFacts } from './explain/rule.js';
 import { scoresOf, statesOf, withoutRepeatedFailures } from './explain/scores.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './explain/subject.js';
-import { bansOn } from './holds.js';
+import { obstaclesOf } from './obstacles/views.js';
 
 export const recordOf = memoized(
   (cluster: Cluster): Cluster =>
@@ -36,7 +36,7 @@ export function causesOf(cluster: Cluster, id: string, node?: string): Cause[] {
 function trace(subject: Subject, node: string | undefined, seen: Set<string>): Cause[] {
   if (seen.has(subject.id)) return [];
   seen.add(subject.id);
-  const all = obstaclesOf(subject).map(({ kind, resource = subject.id, text }): Cause => ({ kind, resource, text }));
+  const all = obstaclesOf(subject).map((each): Cause => ({ ...each, resource: each.resource ?? subject.id }));
   const awaitsGuest = missingGuestOf(subject).length > 0;
   const obstacles = all.filter(({ kind }) => kind !== 'no-node' && !(awaitsGuest && kind === 'ordering'));
   const isUnplaced = node !== undefined || all.length > obstacles.length || awaitsGuest;
@@ -49,7 +49,9 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
     // The states of the nodes are reported once, with the first resource of the chain.
     .filter(({ kind }) => inherited.length === 0 || !NODE_STATES.includes(kind));
   const own = [...bans, ...(isUnpromoted ? promotionBans(subject) : [])];
-  const causes = [...inherited, ...obstacles, ...own];
+  // The failure itself comes before its effect.
+  const isLate = ({ kind }: Cause): number => Number(kind === 'fatal');
+  const causes = [...inherited, ...obstacles, ...own].sort((a, b) => isLate(a) - isLate(b));
   return causes.length > 0 ? causes : all;
 }
 
@@ -73,10 +75,10 @@ function inheritedCauses(
 ): Cause[] {
   const { cluster } = subject.resource;
   const colocations = dependenciesOf(subject).filter(({ kind }) => followed.includes(kind));
-  const colocated = colocations.flatMap(({ on, promoted, text }): Cause[] => {
+  const colocated = colocations.flatMap(({ on, promoted, text, constraint }): Cause[] => {
     const primary = subjectNamed(cluster, on.id);
     if (!primary) return [];
-    const link = { resource: subject.id, text };
+    const link = { resource: subject.id, text, setBy: constraint };
     if (!(promoted ? isPromoted(primary, node) : isUp(primary, node)))
       return [{ ...link, kind: 'colocation', because: trace(primary, node, seen) }];
     // The primary runs where the subject cannot, perhaps because it is banned from the other nodes.
@@ -126,7 +128,8 @@ function nodeCauses(subject: Subject, account: NodeAccount, hasOtherCause: boole
     ...parts.filter(isMeant).map((part): Cause => {
       // A member also gets the colocations of later members.
       const because = part.source === 'colocation' ? causesIfDown(cluster, part.other, seen) : undefined;
-      return { kind: part.source, resource, node, text: part.text, ...(because && { because }) };
+      const setBy = ['location', 'colocation', 'ticket'].includes(part.source) ? part.id : undefined;
+      return { kind: part.source, resource, node, text: part.text, setBy, ...(because && { because }) };
     }),
   ];
 }
@@ -140,6 +143,7 @@ const promotionBans = ({ id, resource: { cluster }, copies }: Subject): Cause[] 
       resource: id,
       node,
       isOfPromotion: true,
+      setBy: constraint,
       text: `location constraint ${constraint}${ruleFacts(cluster, rule, findNode(cluster, node) as Node)}`,
     }));
 

@@ -1,11 +1,13 @@
 /** A hold as the rows name it: its kind, and after a colon what it concerns, as in `ban:node1`. */
 import { groupBy } from '../../cib/order/lists.js';
 
-/** Without a subject, these hold the whole service. With one, they hold that member. */
-export type SettingHold = 'stop' | 'demote' | 'maintenance' | 'blocked' | 'unmanaged';
-
+/** Without a subject, the first five hold the whole service. With one, they hold that member. */
 export type HoldKind =
-  | SettingHold
+  | 'stop'
+  | 'demote'
+  | 'maintenance'
+  | 'blocked'
+  | 'unmanaged'
   | 'stop-all-resources'
   | 'secret'
   | 'threshold'

@@ -7,7 +7,7 @@ import { decisiveParts, type Instance, instancesWithin, isReachable } from '../.
 import { memoized } from '../../cib/order/memo.js';
 import { type Dependency, dependencyGraph } from '../scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../scheduler/dependencies/relations.js';
-import { bansOn } from './holds.js';
+import { bansOn } from './bans.js';
 import { instancesNamed } from './presence.js';
 
 /** A dependency that is absent from nodes on which a clone could otherwise run. */

@@ -12,7 +12,8 @@ import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
 import { type Lift, played } from './copy.js';
 import { copiesOf, type Demand, demandsMetBy, nameOf, scheduledCount, willRun } from './demands.js';
 import { laterTimes } from './later.js';
-import { AGENTS, cleanUp } from './lifts.js';
+import { AGENTS } from './obstacles/attributes.js';
+import { cleanUp } from './obstacles/edits.js';
 
 /** A demand that the cluster will not meet, even if every action succeeds. */
 export interface Shortfall {

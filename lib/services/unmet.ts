@@ -6,7 +6,8 @@ import { excessText } from './account.js';
 import { type Lift, played } from './copy.js';
 import { allowedBy, copiesOf, type Demand, instancesFor, nameOf, toRun, willRun, workingCount } from './demands.js';
 import { lastingExcess } from './excess.js';
-import { AGENTS, waitsIn } from './lifts.js';
+import { AGENTS } from './obstacles/attributes.js';
+import { waitsIn } from './obstacles/views.js';
 import { type Shortfall, shortfallsOf } from './shortfalls.js';
 
 /** How long an idle cluster may take to start or promote a resource: agents set scores in their monitors. */

@@ -38,17 +38,9 @@ export async function answerWhy(context: Context, cluster: PresentCluster, quest
   const onset = question.isSimulated
     ? undefined
     : await onsetOf(context, cluster, explanation, { hasLog: isLive, secret });
-  const dated = { settings: settingsOf(explanation), ...explanation, ...onset };
+  const dated = { ...explanation, ...onset };
   const isFine = explanation.runs && explanation.missing.length + explanation.failures.length === 0;
   const journal =
     isLive && !isFine && (await readJournal(client, { configuration: true }, secret).catch(ignoreCibError));
   return journal ? withChanges(cluster, dated, journal, secret) : dated;
 }
-
-const settingsOf = ({ nodes, runs }: Explanation): string[] => [
-  ...new Set(
-    nodes
-      .flatMap(({ contributions }) => (runs ? [] : contributions))
-      .flatMap(({ source, score, id }) => (source === 'location' && score < 0 && id) || []),
-  ),
-];

@@ -4,6 +4,7 @@ import { waitSummary } from '../../cib/cluster/waits/wait.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { firstOf } from '../../cib/order/lists.js';
 import { recentTimeText } from '../../cib/time/text.js';
+import { fixText } from '../services/explain/correction.js';
 import type { Explanation, Failure, LastChange, SettingAuthor } from '../services/explain/explanation.js';
 import { logsCommand, outputHeading } from '../services/explain/output-text.js';
 import { stateWord } from '../services/states.js';
@@ -104,16 +105,13 @@ const authorLines = ({ authors = [], change }: Explanation, now: number): string
     .filter(({ revision }) => !change?.isCause || revision !== change.revision)
     .map((author) => `${author.id} in ${authorText(author, now)}`);
 
-function fixLines({ remedy, runs, waits, obstacles, failures }: Explanation): string[] {
-  if (!remedy) {
-    if (waits?.[0]) return [waits[0].remedy];
-    return runs || areTransient(obstacles) ? [] : ['no single change was found that would resolve this'];
-  }
-  const { change, command, commands, result, cost } = remedy;
-  const needsRepair = failures.some(({ isCause }) => isCause) && commands.some((each) => / cleanup /.test(each));
+function fixLines({ remedy, waits }: Explanation): string[] {
+  if (!remedy) return waits?.[0] ? [waits[0].remedy] : [];
+  const { change, repair, command, commands, result, cost } = remedy;
   const effects = [result, ...(cost.length > 0 ? [`but ${firstOf(cost, MAX_EDITS)}`] : [])].join(', ');
   if (command === '') return [`${change}; then ${effects}`];
-  return needsRepair ? [`correct that error, then run \`${command}\``] : [command, `then ${effects}`];
+  if (repair === undefined) return [command, `then ${effects}`];
+  return [fixText(repair, commands), ...(cost.length > 0 ? [`then ${effects}`] : [])];
 }
 
 function fitted(sections: readonly Section[], room: number): string[] {
@@ -147,7 +145,7 @@ export function briefText(explanation: Explanation, now: number): string {
     { label: 'Output', lines: outputLines(explanation), least: 1 },
     { label: 'Placed', lines: explanation.placement ?? [], least: 0 },
     { label: 'Changed', lines: change && !change.isCause ? [authorText(change, now)] : [], least: 0 },
-    { label: isWell && explanation.remedy ? 'To move' : 'Fix', lines: fixLines(explanation), least: 2 },
+    { label: isWell && explanation.remedy && node !== undefined ? 'To move' : 'Fix', lines: fixLines(explanation), least: 2 },
     { label: 'More', lines: [more.filter(Boolean).join('; ')], least: 1 },
   ];
   // Comments and exit reasons must not control the terminal.

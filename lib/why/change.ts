@@ -9,7 +9,7 @@ import { blame, type Journal, type PastChange, pastChanges, revisionOf, undoEdit
 import { type ConfiguredObject, nameToMask, type ObjectChange, valuesOf } from '../editing/objects.js';
 import { mergeConfigurations, replacing } from '../editing/workspace.js';
 import type { Explanation, LastChange, Remedy, SettingAuthor } from '../services/explain/explanation.js';
-import { isLimitedByDefault } from '../services/explain/obstacles.js';
+import { isLimitedByDefault } from '../services/obstacles/switches.js';
 import { type Subject, subjectNamed } from '../services/explain/subject.js';
 import { effectOfRepair } from './remedy.js';
 

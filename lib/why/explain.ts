@@ -4,24 +4,25 @@
  */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { cloneOf, primitivesIn } from '../../cib/cluster/model/relations.js';
+import { cloneOf, primitivesIn, withAncestors } from '../../cib/cluster/model/relations.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import { findNode } from '../../cib/cluster/nodes.js';
+import { targetRole } from '../../cib/cluster/target-role.js';
 import type { WaitOptions } from '../../cib/cluster/waits/waits.js';
 import { scoreText } from '../../cib/number/score.js';
 import { CibError } from '../../cib/result/error.js';
 import { accountOf } from '../services/account.js';
-import { type Cause, causeLines } from '../services/cause.js';
+import { type Cause, causeLines, flattened } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
 import { missingIn } from '../services/down.js';
 import { chainOf } from '../services/explain/chain.js';
 import { type Correction, crmCommand } from '../services/explain/correction.js';
 import type { Explanation, NodeAccount, Obstacle } from '../services/explain/explanation.js';
-import { obstaclesOf, stopOverridesOf } from '../services/explain/obstacles.js';
 import { scoresOf } from '../services/explain/scores.js';
 import { destinationOf, hostName, isUp, type Subject, standingOf, subjectNamed } from '../services/explain/subject.js';
 import { tieOf } from '../services/explain/tie.js';
 import { waitsFor } from '../services/explain/waits.js';
+import { obstaclesOf } from '../services/obstacles/views.js';
 import { failuresOf, withoutFailures } from './failures.js';
 import { findRemedy } from './remedy.js';
 
@@ -53,13 +54,13 @@ export function explain(
   const runs = isUp(subject, node);
   const all = scoresOf(subject);
   // Spare instances of a running clone have no node, which is not a problem.
-  const obstacles = obstaclesOf(subject).filter(({ kind }) => !runs || kind !== 'no-node');
+  const obstacles = obstaclesOf(subject)
+    .filter(({ kind }) => !runs || kind !== 'no-node')
+    .map(({ setBy: _, ...each }): Obstacle => each);
   if (node !== undefined) obstacles.push(...replicaObstacles(subject, node, all));
-  const findings = { subject, node, runs, accounts: requestedFirst(all, node) };
-  const isHealthy = runs && node === undefined && !obstacles.some(({ kind }) => kind === 'held');
-  const isWanted = options.remedy !== false && !isHealthy && !areTransient(obstacles);
+  const isWanted = options.remedy !== false && !areTransient(obstacles);
   const remedy = isWanted
-    ? findRemedy(cluster, findings, options.commandOf ?? crmCommand, options.argumentsOf)
+    ? findRemedy({ subject, node, accounts: all }, options.commandOf ?? crmCommand, options.argumentsOf)
     : undefined;
   const waits = waitsFor(subject, options);
   const tie = tieOf(subject, all);
@@ -79,6 +80,7 @@ export function explain(
     causes: runs ? [] : causeLines(causes),
     reasons: reasonsOf(withoutFailures(causes, failures), runs ? noted : []),
     failures,
+    settings: [...new Set(flattened(causes).flatMap(({ setBy }) => setBy ?? []))],
     missing: missingIn(account),
     standings: subject.primitives.map(standingOf),
     nodes: all,
@@ -105,12 +107,6 @@ function reasonsOf(causes: readonly Cause[], notes: readonly Obstacle[]): string
 export const areTransient = (obstacles: Explanation['obstacles']): boolean =>
   obstacles.length > 0 && obstacles.every(({ kind }) => kind === 'joining');
 
-/** Puts the requested node first. */
-const requestedFirst = <T extends { readonly node: string }>(accounts: readonly T[], node: string | undefined): T[] => [
-  ...accounts.filter((each) => each.node === node),
-  ...accounts.filter((each) => each.node !== node),
-];
-
 /** Why a node's instance will not be promoted. `obstaclesOf` has the reasons that apply to the whole clone. */
 function replicaObstacles({ primitives }: Subject, node: string, accounts: readonly NodeAccount[]): Obstacle[] {
   const replica = primitives.find((each) => {
@@ -132,4 +128,17 @@ function replicaObstacles({ primitives }: Subject, node: string, accounts: reado
     reasons.push(`promoted-max=${clone.promotedMax} is reached on ${[...promoted].join(', ')}`);
   const text = `${clone.id} will be unpromoted on ${node}: ${reasons.join(', and ')}`;
   return reasons.length > 0 ? [{ kind: 'replica', resource: clone.id, text }] : [];
+}
+
+/** The members that may run although their group or clone is stopped. */
+function stopOverridesOf({ primitives }: Subject): Obstacle[] {
+  const found = new Map<string, Obstacle>();
+  for (const primitive of primitives) {
+    const stopped = [...withAncestors(primitive)].findLast((each) => targetRole(each) === Role.stopped);
+    if (!stopped || targetRole(primitive) === Role.stopped) continue;
+    const role = primitive.meta.get('target-role');
+    const text = `target-role of ${stopped.xml.id} is Stopped, but ${primitive.xml.id} overrides it with ${role}`;
+    found.set(text, { kind: 'target-role', resource: primitive.id, text });
+  }
+  return [...found.values()];
 }

@@ -1,25 +1,25 @@
+/** Finds what ends an outage: the fewest ends of its obstacles with which a prediction has the resource running. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { primitivesIn } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
-import { INFINITY_SCORE } from '../../cib/number/score.js';
 import type { Element } from '../../cib/xml/element.js';
 import { USUAL_AGENTS } from '../prediction/engine/agent-model.js';
 import { reactionTo } from '../prediction/engine/change.js';
 import { schedule } from '../scheduler/schedule.js';
 import { accountOf } from '../services/account.js';
-import { configurationEdits, type Findings, undoingEdits } from '../services/explain/candidates.js';
+import { Copy } from '../services/copy.js';
 import type { Correction } from '../services/explain/correction.js';
 import { costOf } from '../services/explain/cost.js';
-import { constraintOf, type Edit, together } from '../services/explain/edit.js';
 import type { Remedy } from '../services/explain/explanation.js';
-import { stopBlockersOf } from '../services/explain/obstacles.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from '../services/explain/subject.js';
+import { type Edit, together } from '../services/obstacles/edits.js';
+import { obstaclesOf } from '../services/obstacles/views.js';
+import { endsFor, movesFor, type Question } from './edits.js';
 
 /** Limits the single edits of each kind. An attempt costs at least one scheduler run. */
 const MAX_ATTEMPTS = 30;
-
-const NO_EDIT: Edit = { text: '', corrections: [], apply: () => true };
 
 interface Success {
   readonly edit: Edit;
@@ -28,54 +28,83 @@ interface Success {
   readonly runs: readonly Cluster[];
 }
 
-/** @returns undefined if the edit does not alter the result */
+/** @returns undefined if the edit does not reach the goal */
 type Attempt = (edit: Edit) => Success | undefined;
 
-/**
- * Predicts edits as a plan does, and returns the first that alters the result. Undoing temporary states, even
- * several, comes before any change of the configuration.
- */
+const has = (subject: Subject, ...kinds: readonly string[]): boolean =>
+  obstaclesOf(subject).some(({ kind }) => kinds.includes(kind));
+
+/** It may count as running, but the cluster can neither stop nor recover it. */
+const isStuck = (subject: Subject): boolean =>
+  has(subject, 'held', 'blocked', 'unfenceable') ||
+  subject.primitives.some(({ failed, managed }) => failed && !managed);
+
+const isSound = (subject: Subject, node: string | undefined): boolean =>
+  isUp(subject, node) && !isStuck(subject) && (node !== undefined || !has(subject, 'unpromoted'));
+
+function attemptAt(subject: Subject, goal: (after: Subject) => boolean): Attempt {
+  const { cluster } = subject.resource;
+  const attempt = (edit: Edit, plays: boolean): Success | undefined => {
+    const copy = new Copy(cluster, cluster);
+    edit.apply(copy);
+    const first = schedule(copy.cib, { now: cluster.run.now });
+    const runs = plays ? runsFrom(first, cluster) : [first];
+    const after = subjectNamed(runs.at(-1) ?? first, subject.id);
+    return after && goal(after) ? { edit, after, runs } : undefined;
+  };
+  // If the pending actions suffice, any edit would seem to help in the end. Then only its first transition counts.
+  const plays = attempt(together([]), true) === undefined;
+  return (edit) => attempt(edit, plays);
+}
+
+/** Ending temporary states, even several, comes before all else. Only a question about a node leads to a move. */
+function search(question: Question): (Success & { isRoutine?: true }) | undefined {
+  const { subject, node } = question;
+  const isLeaving = isSound(subject, node);
+  if (isLeaving && node === undefined) return undefined;
+  const wasStuck = isStuck(subject);
+  const { routine, others } = endsFor(question, wasStuck);
+  const moves = wasStuck ? [] : movesFor(question, isLeaving);
+  const further = [...others, ...moves];
+  const goals = [
+    (after: Subject) => (isLeaving ? !isUp(after, node) : isSound(after, node)),
+    ...(wasStuck ? [(after: Subject) => !isStuck(after)] : []),
+  ];
+  for (const goal of goals) {
+    const attempt = attemptAt(subject, goal);
+    const usual = firstOf(routine, attempt) ?? fewestOf(routine, attempt);
+    if (usual) return { ...usual, isRoutine: true };
+    const all = further.length > 0 ? [...routine, ...others, ...moves.slice(-1)] : [];
+    const found = firstOf(further, attempt) ?? fewestOf(all, attempt);
+    if (found) return found;
+  }
+  return undefined;
+}
+
 export function findRemedy(
-  cluster: Cluster,
-  findings: Findings,
+  question: Question,
   commandOf: (correction: Correction) => string,
   argumentsOf?: (correction: Correction) => string,
 ): Remedy | undefined {
-  const attemptWith = (edit: Edit, plays: boolean): Success | undefined => {
-    const cib = cluster.cib.clone();
-    if (!edit.apply(cib)) return undefined;
-    const first = schedule(cib, { now: cluster.run.now });
-    const runs = plays ? runsFrom(first, cluster) : [first];
-    const after = subjectNamed(runs.at(-1) ?? first, findings.subject.id);
-    if (!after || !altersResult(findings, after)) return undefined;
-    const isHarmful = edit.corrections.some(
-      (each) => each.kind === 'delete-constraint' && isNeeded(each.id, cluster, first),
-    );
-    return isHarmful ? undefined : { edit, after, runs };
-  };
-  // If the pending actions suffice, any edit would seem to help in the end. Then only its first transition counts.
-  const plays = attemptWith(NO_EDIT, true) === undefined;
-  const attempt: Attempt = (edit) => attemptWith(edit, plays);
-  const undoing = distinct(undoingEdits(cluster, findings));
-  const routine = firstOf(undoing, attempt) ?? fewestOf(undoing, attempt);
-  const found = routine ?? firstOf(distinct(configurationEdits(cluster, findings)), attempt);
+  const found = search(question);
   if (!found) return undefined;
-  const { edit, after, runs } = found;
+  const { edit, after, runs, isRoutine } = found;
   const commands = edit.corrections.map(commandOf);
   return {
     change: edit.text,
+    ...(edit.repair !== undefined && { repair: edit.repair }),
     command: commands.join('; '),
     commands,
     ...(argumentsOf && commands.length > 0 && { arguments: edit.corrections.map(argumentsOf) }),
-    ...effectOf(findings.subject, after, runs),
-    ...(routine && { isRoutine: true }),
+    ...effectOf(question.subject, after, runs),
+    ...(isRoutine && { isRoutine }),
   };
 }
 
 type Effect = Pick<Remedy, 'result' | 'cost'>;
 
 const effectOf = (subject: Subject, after: Subject, runs: readonly Cluster[]): Effect => ({
-  result: resultOf(after),
+  result: resultOf(subject, after),
   cost: [...new Set(runs.flatMap((each) => costOf(subject, subject.resource.cluster, each)))],
 });
 
@@ -92,15 +121,11 @@ export function effectOfRepair(cluster: Cluster, subject: Subject, cib: Element)
     const runs = runsFrom(schedule(each, { now: cluster.run.now }), cluster);
     const after = subjectNamed(runs.at(-1) as Cluster, subject.id);
     if (!after || !isUp(after) || !reaches(after.resource, role)) return undefined;
-    const promoted = after.primitives.map(destinationOf).find((next) => next?.role === Role.promoted);
-    const result = promoted && { result: `${after.id} would be promoted on ${promoted.node.name}` };
-    return { ...effectOf(subject, after, runs), ...result };
+    return effectOf(subject, after, runs);
   };
   const effect = effectIn(cib);
   return effect && !effectIn(cluster.cib.clone()) ? effect : undefined;
 }
-
-const distinct = (edits: Iterable<Edit>): Edit[] => [...new Map([...edits].map((edit) => [edit.text, edit])).values()];
 
 function firstOf(edits: readonly Edit[], attempt: Attempt): Success | undefined {
   for (const edit of edits.slice(0, MAX_ATTEMPTS)) {
@@ -128,41 +153,13 @@ function fewestOf(edits: readonly Edit[], attempt: Attempt): Success | undefined
   return best;
 }
 
-function altersResult({ runs, node, subject }: Findings, after: Subject): boolean {
-  if (stopBlockersOf(subject).length > 0) return stopBlockersOf(after).length === 0;
-  return isUp(after, node) !== runs;
-}
-
-function resultOf(after: Subject): string {
+function resultOf(before: Subject, after: Subject): string {
+  const promoted = after.primitives.map(destinationOf).find((next) => next?.role === Role.promoted);
+  if (promoted && isUp(before) && !reaches(before.resource, Role.promoted))
+    return `${after.id} would be promoted on ${promoted.node.name}`;
   const places = new Set(after.primitives.flatMap((each) => destinationOf(each)?.node.name ?? []));
   return places.size === 0 ? `${after.id} would be stopped` : `${after.id} would run on ${[...places].join(', ')}`;
 }
 
 const reaches = (resource: Resource, role: Role): boolean =>
   primitivesIn([resource]).some((each) => (destinationOf(each)?.role ?? Role.stopped) >= role);
-
-/**
- * Whether removing a constraint is no remedy, because a resource would then run without one that it needs, or
- * stop following the promoted instance.
- * @param after the cluster without it, in which a dependency may run that was part of a cycle
- */
-function isNeeded(id: string, before: Cluster, after: Cluster): boolean {
-  const constraint = constraintOf(before.cib, id);
-  const ids = new Set([...(constraint?.walk() ?? [])].flatMap((each) => each.id ?? []));
-  const lacks = (resource: Resource | undefined, role: Role): boolean => {
-    const subject = resource && subjectNamed(after, resource.id);
-    return subject !== undefined && !(isUp(subject) && reaches(subject.resource, role));
-  };
-  return (
-    before.colocations.some(
-      (each) =>
-        ids.has(each.id) &&
-        each.score >= INFINITY_SCORE &&
-        (each.primaryRole === Role.promoted || lacks(each.primary, Role.started)),
-    ) ||
-    before.orderings.some(({ constraint: origin = '', firstResource, firstTask }) => {
-      const task = ids.has(origin) ? /(?:^|_)(start|running|promote)d?(?:_0)?$/.exec(firstTask)?.[1] : undefined;
-      return task !== undefined && lacks(firstResource, task === 'promote' ? Role.promoted : Role.started);
-    })
-  );
-}

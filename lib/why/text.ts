@@ -66,7 +66,7 @@ export function verdictOf(explanation: Explanation, since = ''): string {
 function remedyLines({ remedy, runs, obstacles, waits }: Explanation, options: TextOptions): string[] {
   if (!remedy) {
     const wasSought = options.remedy !== false && !runs && !waits && !areTransient(obstacles);
-    return wasSought ? ['No single change was found that would resolve this.'] : [];
+    return wasSought ? ['No safe change was found that would resolve this.'] : [];
   }
   return [
     `Suggested change: ${remedy.change}. Then ${remedy.result}.`,

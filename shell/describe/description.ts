@@ -19,7 +19,8 @@ import { dependencyGraph } from '../../lib/scheduler/dependencies/dependencies.j
 import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
 import { type Account, accountOf, nodeNames } from '../../lib/services/account.js';
 import { missingIn } from '../../lib/services/down.js';
-import { familyOf, holdsOn } from '../../lib/services/holds.js';
+import { familyOf } from '../../lib/services/bans.js';
+import { holdsOn } from '../../lib/services/obstacles/views.js';
 import { replicasOf } from '../../lib/services/replicas.js';
 import type { ValueOf } from '../../lib/shape/shape.js';
 import { agentText } from '../../lib/status/primitive.js';

@@ -1,7 +1,6 @@
 /** What operators do to a running cluster is stored in its configuration, but is not part of a file. */
 import { restoresDefault } from '../../cib/merge/equivalence.js';
 import { isSimilar } from '../../cib/merge/likeness.js';
-import { booleanValue } from '../../cib/options/boolean.js';
 import { addTo, groupBy } from '../../cib/order/lists.js';
 import { namesOf } from '../../cib/references/names.js';
 import { isBan, isRelocation } from '../../cib/references/relocation.js';
@@ -21,40 +20,12 @@ import {
 } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
 import { Configuration } from '../../lib/editing/workspace.js';
+import { NODE_SWITCHES, SWITCHES, type Switch } from '../../lib/services/obstacles/switches.js';
 
-/** A setting that a command of `resource`, `node` or `maintenance` switches. */
-interface Switch {
-  readonly name: string;
-  /** What the value does to its owner; undefined if that is nothing. */
-  describe(value: string, owner: string): string | undefined;
-}
+export const OF_RESOURCE = SWITCHES.filter(({ scope }) => scope === 'resource');
+const OF_CLUSTER = SWITCHES.filter(({ scope }) => scope === 'cluster');
 
-const when = (name: string, state: boolean, text: (owner: string) => string): Switch => ({
-  name,
-  describe: (value, owner) => (booleanValue(value) === state ? text(owner) : undefined),
-});
-
-const ROLE_TEXTS: Readonly<Record<string, string>> = { stopped: 'stop', unpromoted: 'demotion', slave: 'demotion' };
-
-export const OF_RESOURCE: readonly Switch[] = [
-  {
-    name: 'target-role',
-    describe: (value, id) =>
-      Object.hasOwn(ROLE_TEXTS, value.toLowerCase()) ? `the ${ROLE_TEXTS[value.toLowerCase()]} of ${id}` : undefined,
-  },
-  when('is-managed', false, (id) => `the unmanaged state of ${id}`),
-  when('maintenance', true, (id) => `the maintenance of ${id}`),
-];
-const OF_NODE = [
-  when('standby', true, (node) => `the standby of ${node}`),
-  when('maintenance', true, (node) => `the maintenance of ${node}`),
-];
-const OF_CLUSTER = [
-  when('maintenance-mode', true, () => 'maintenance mode'),
-  when('stop-all-resources', true, () => 'the stop of all resources'),
-];
-
-export const SWITCH_NAMES: readonly string[] = [...OF_RESOURCE, ...OF_NODE, ...OF_CLUSTER].map(({ name }) => name);
+export const SWITCH_NAMES: readonly string[] = [...SWITCHES, ...NODE_SWITCHES].map(({ name }) => name);
 
 /** A resource, a node or the cluster, as it is now and as it is desired. */
 interface Owner {
@@ -91,7 +62,7 @@ function ownersIn(current: Element, desired: Element): Owner[] {
     inheritedBy,
     settingsOf: (element: Element) => resourceView(element).meta,
   } as const;
-  const ofNode = { kind: 'instance_attributes', switches: OF_NODE, settingsOf: nodeAttributes } as const;
+  const ofNode = { kind: 'instance_attributes', switches: NODE_SWITCHES, settingsOf: nodeAttributes } as const;
   const ofCluster = { kind: 'cluster_property_set', switches: OF_CLUSTER, settingsOf: clusterOptions } as const;
   return [
     ...owner('', sectionIn(current, 'crm_config'), sectionIn(desired, 'crm_config'), ofCluster),

@@ -6,7 +6,7 @@ import { addTo, groupBy } from '../../cib/order/lists.js';
 import { resourcesIn, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { accountOf } from '../../lib/services/account.js';
-import { thresholdNodes } from '../../lib/services/holds.js';
+import { thresholdNodes } from '../../lib/services/bans.js';
 import { replicasOf, replicaText } from '../../lib/services/replicas.js';
 import { agentText, flagsOf, stateText } from '../../lib/status/primitive.js';
 import type { Place, ResourceView } from './view.js';
@@ -73,7 +73,7 @@ function conditionOf(instances: readonly Resource[]): Condition {
   const places = primitives.flatMap((each) => placesOf(each));
   const flags = [...new Set(primitives.flatMap((each) => [...flagsOf(each, undefined, {}), ...removedFlag(each)]))];
   const description = primitives[0]?.xml.get('description');
-  const excluded = thresholdNodes(primitives.slice(0, 1));
+  const excluded = thresholdNodes(primitives.slice(0, 1)).map(({ name }) => name);
   return {
     places,
     flags,

@@ -87,7 +87,7 @@ export async function checkPlacing(
 ): Promise<Placing> {
   const { scheduleConfigured } = await import('../impact/predict.js');
   const { demandsKeptBy, willRun } = await import('../../services/demands.js');
-  const { requestsSince } = await import('../../services/lifts.js');
+  const { requestsSince } = await import('../../services/requests.js');
   const { shortfallsOf } = await import('../../services/shortfalls.js');
   const { outageLines, unmet } = await import('../../services/unmet.js');
   const moved = await foreseen(move, constrained);

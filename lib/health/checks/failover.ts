@@ -10,10 +10,11 @@ import { infrastructureOf } from '../../prediction/infrastructure.js';
 import { canFence, fencingPlan } from '../../protection/fencing-plan.js';
 import { crm } from '../../protection/fixes.js';
 import { schedule } from '../../scheduler/schedule.js';
+import { Copy } from '../../services/copy.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { configuredId, type Survey } from '../survey.js';
 import { timingOf } from '../timing.js';
-import { type Obstacle, obstaclesIn } from './obstacles.js';
+import { type Leftover, leftoversIn } from './leftovers.js';
 import { checkServices } from './services.js';
 
 /** Testing whether an obstacle causes an outage costs one prediction for each lost node. */
@@ -25,7 +26,7 @@ const baselineOf = (survey: Survey, cluster = survey.cluster): Prediction =>
 export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
   const survey = withDrillFailures(surveyed);
   const { cluster, membership } = survey;
-  const obstacles = obstaclesIn(cluster);
+  const obstacles = leftoversIn(cluster);
   yield* obstacles.map((each) => each.finding);
   const start = baselineOf(survey);
   // The drill's own findings explain what cannot start.
@@ -62,9 +63,9 @@ function* explainOutages(
   survey: Survey,
   node: string,
   outages: readonly string[],
-  obstacles: readonly Obstacle[],
+  obstacles: readonly Leftover[],
 ): Iterable<HealthFinding> {
-  const recoveredWithout = (lifted: readonly Obstacle[]): string[] => {
+  const recoveredWithout = (lifted: readonly Leftover[]): string[] => {
     const remaining = lifted.length === 0 ? outages : outagesWithout(survey, node, lifted);
     return outages.filter((resource) => !remaining.includes(resource));
   };
@@ -96,11 +97,11 @@ function* explainOutages(
   }
 }
 
-function outagesWithout(survey: Survey, node: string, lifted: readonly Obstacle[]): string[] {
+function outagesWithout(survey: Survey, node: string, lifted: readonly Leftover[]): string[] {
   const { cluster } = survey;
-  const cib = cluster.cib.clone();
-  for (const element of [...cib.walk()]) if (lifted.some((each) => each.matches(element))) element.remove();
-  const changed = schedule(cib, { now: cluster.run.now });
+  const copy = new Copy(cluster, cluster);
+  for (const each of lifted) each.lift(copy);
+  const changed = schedule(copy.cib, { now: cluster.run.now });
   const start = baselineOf(survey, changed);
   // A disabled resource that only maintenance mode keeps running is not recovered by its end.
   const stopped = [...start.placement].flatMap(([id, instances]) => (instances.length === 0 ? id : []));

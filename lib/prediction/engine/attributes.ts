@@ -1,18 +1,12 @@
 /** Simulates the `ping` and `attribute` agents, which maintain a node attribute. */
+
+import { attributeOf } from '../../../cib/cluster/attribute-agents.js';
 import { parameters } from '../../../cib/cluster/meta.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
-import type { Primitive } from '../../../cib/cluster/model/resource.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Operation } from './history.js';
 import type { World } from './world.js';
-
-/** The attribute that a primitive maintains on a node, if any. */
-export function attributeOf(primitive: Primitive, node?: Node): string | undefined {
-  const { provider, type } = primitive.agent;
-  if (provider !== 'pacemaker' || (type !== 'ping' && type !== 'attribute')) return undefined;
-  return parameters(primitive, node).get('name') || (type === 'ping' ? 'pingd' : `opa-${printableId(primitive)}`);
-}
 
 /** @returns whether the update aborts the transition. Ping's updates are dampened, so they do not. */
 export function updateAttribute(world: World, { primitive, node, task }: Operation): boolean {

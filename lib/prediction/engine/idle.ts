@@ -3,11 +3,12 @@
  * Those actions wait for the next event or recheck. The prediction simulates them at once, unless doing so would hide
  * an outage, repeat a failure or loop forever.
  */
+
+import { attributeOf } from '../../../cib/cluster/attribute-agents.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
 import { configuredIdOf, placementOf, promotedOf, servesClients } from '../../../cib/cluster/placement/services.js';
 import { CLEANUP_TASKS } from './agent-model.js';
-import { attributeOf } from './attributes.js';
 import type { PlayedOperation, PlayedTransition } from './play.js';
 
 const NEXT_RUN = 'the next event or cluster-recheck-interval makes the scheduler run again';

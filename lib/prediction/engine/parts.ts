@@ -2,6 +2,8 @@
  * Predicts a failure by simulating only the parts of the configuration that it touches. The others contribute only to
  * the nodes' load. See docs/design/prediction.md.
  */
+
+import { attributeOf } from '../../../cib/cluster/attribute-agents.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -10,7 +12,6 @@ import type { PredictedCib } from '../../../cib/cluster/model/tense.js';
 import { type Part, Parts } from '../../../cib/cluster/parts.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { orderingCycles } from '../../scheduler/orderings/cycles.js';
-import { attributeOf } from './attributes.js';
 import { type Assignment, assignmentOf, isMobile, isPlacedByLoad, withOmittedLoad } from './loads.js';
 import { type Prediction, predict } from './predict.js';
 import { nextQuorum } from './quorum.js';

@@ -1,5 +1,6 @@
 /** The prediction: applies events to a cluster, then plays transitions until it is idle. No input is changed. */
 
+import { attributeOf } from '../../../cib/cluster/attribute-agents.js';
 import { holdOf } from '../../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
@@ -19,7 +20,6 @@ import type { Element } from '../../../cib/xml/element.js';
 import { defaultVotes } from '../../corosync/votes.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
 import type { AgentModel } from './agent-model.js';
-import { attributeOf } from './attributes.js';
 import { applyEvent, type ClusterEvent } from './events.js';
 import { attributesInRules, completePending, hostFaults } from './history.js';
 import { repeatedAction, whyIdle } from './idle.js';

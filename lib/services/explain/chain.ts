@@ -3,8 +3,9 @@ import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js
 import { Role } from '../../../cib/cluster/model/role.js';
 import { instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { INFINITY_SCORE, scoreText } from '../../../cib/number/score.js';
+import { obstaclesOf } from '../obstacles/views.js';
 import type { Link, NodeAccount, Part } from './explanation.js';
-import { inactivePrerequisites, obstaclesOf } from './obstacles.js';
+import { inactivePrerequisites } from './prerequisites.js';
 import { scoresOf, withoutRepeatedFailures } from './scores.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './subject.js';
 import { tieOf } from './tie.js';

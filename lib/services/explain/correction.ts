@@ -3,26 +3,38 @@ import { shellLine } from '../../os/processes/shell-line.js';
 /** A change that alters a placement. Each front end renders it as its own command. */
 export type Correction =
   | { readonly kind: 'delete-constraint'; readonly id: string }
-  | { readonly kind: 'option'; readonly name: string; readonly value: string }
-  | { readonly kind: 'start' | 'manage' | 'clear' | 'end-maintenance'; readonly resource: string }
+  | { readonly kind: 'option' | 'default'; readonly name: string; readonly value: string }
+  | { readonly kind: 'start' | 'manage' | 'clear' | 'refresh' | 'end-maintenance'; readonly resource: string }
   | { readonly kind: 'meta'; readonly resource: string; readonly name: string; readonly value: string }
   | { readonly kind: 'cleanup'; readonly resource: string; readonly node: string | undefined }
   | { readonly kind: 'move' | 'move-promoted'; readonly resource: string; readonly node: string }
-  | { readonly kind: 'end-standby' | 'end-node-maintenance'; readonly node: string }
+  | { readonly kind: 'end-standby'; readonly node: string }
+  | { readonly kind: 'confirm'; readonly node: string }
+  | { readonly kind: 'end-node-maintenance'; readonly node: string; readonly isTransient: boolean }
   | { readonly kind: 'delete-attribute'; readonly node: string; readonly name: string }
   | { readonly kind: 'set-attribute'; readonly node: string; readonly name: string; readonly value: string }
   | { readonly kind: 'start-nodes'; readonly nodes: readonly string[] }
-  | { readonly kind: 'grant'; readonly ticket: string };
+  | { readonly kind: 'grant' | 'activate'; readonly ticket: string };
 
-export const crmCommand = (correction: Correction): string => shellLine(['crm', ...crmWords(correction)]);
+export const crmCommand = (correction: Correction): string =>
+  shellLine(
+    correction.kind === 'confirm' ? ['stonith_admin', '--confirm', correction.node] : ['crm', ...crmWords(correction)],
+  );
 
-function crmWords(correction: Correction): string[] {
+/** What to repair, and then what to type. */
+export const fixText = (repair: string | undefined, commands: readonly string[]): string =>
+  [repair, commands.length > 0 && `run \`${commands.join('; ')}\``].filter(Boolean).join(', then ');
+
+function crmWords(correction: Exclude<Correction, { kind: 'confirm' }>): string[] {
   switch (correction.kind) {
     case 'delete-constraint':
       return ['configure', 'delete', correction.id];
     case 'option':
       return ['configure', 'property', `${correction.name}=${correction.value}`];
+    case 'default':
+      return ['configure', 'rsc_defaults', `${correction.name}=${correction.value}`];
     case 'start':
+    case 'refresh':
     case 'manage':
     case 'clear':
       return ['resource', correction.kind, correction.resource];
@@ -40,12 +52,16 @@ function crmWords(correction: Correction): string[] {
     case 'end-standby':
       return ['node', 'online', correction.node];
     case 'end-node-maintenance':
-      return ['node', 'ready', correction.node];
+      // Unlike `online`, `ready` changes only the permanent attribute.
+      return correction.isTransient
+        ? ['node', 'status-attr', correction.node, 'delete', 'maintenance']
+        : ['node', 'ready', correction.node];
     case 'delete-attribute':
       return ['node', 'attribute', correction.node, 'delete', correction.name];
     case 'start-nodes':
       return ['cluster', 'start', ...correction.nodes];
     case 'grant':
-      return ['site', 'ticket', 'grant', correction.ticket];
+    case 'activate':
+      return ['site', 'ticket', correction.kind, correction.ticket];
   }
 }

@@ -77,10 +77,14 @@ type ObstacleKind =
   | 'unmanaged'
   | 'maintenance'
   | 'blocked'
-  /** Its stop is blocked by an unmanaged resource, or its node cannot be fenced. */
+  /** Its stop is blocked by an unmanaged resource or an ordering, or its node cannot be fenced. */
   | 'held'
   | 'stop-all-resources'
   | 'quorum'
+  /** A failure bans it from all nodes. */
+  | 'fatal'
+  /** No device can fence a node that it waits for. */
+  | 'unfenceable'
   | 'no-fencing-device'
   | 'removed'
   | 'ticket'
@@ -114,7 +118,8 @@ export interface Remedy extends ValueOf<typeof REMEDY> {
   readonly arguments?: readonly string[];
 }
 const REMEDY = object({
-  change: text('The smallest single change found that alters the placement'),
+  change: text('The smallest safe change found that alters the placement'),
+  repair: maybe(text('What to do outside the cluster first')),
   command: text('A line for sh that applies the change'),
   commands: list('command', text(), 'The same, one command each'),
   result: text('The expected result'),

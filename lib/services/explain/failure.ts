@@ -22,14 +22,20 @@ export function banText({ resource, node, failure = { resource, node }, detail }
   return `${resultOf(failure.xml, ` on ${failure.node.name}`, other)}: ${detail} bans it from all nodes`;
 }
 
+/** The configured and the effective `on-fail` of a recorded operation. */
+export function policyOf(primitive: Primitive, node: Node, entry: Element) {
+  const { task, interval } = readEntry(entry);
+  const policy = operationMeta(primitive, node, task, interval, findConfig(primitive, task, interval)).get('on-fail');
+  return { task, policy, onFail: onFailOf(primitive, task, interval, policy) };
+}
+
 /** The failure that has blocked a resource, and why the cluster does not recover from it. */
 export function blockingFailureText(primitive: Primitive): string | undefined {
   for (const node of primitive.activeNodes) {
     const entry = operationsOn(primitive, node).find(isFailureEntry);
     if (!entry) continue;
-    const { task, interval } = readEntry(entry);
-    const policy = operationMeta(primitive, node, task, interval, findConfig(primitive, task, interval)).get('on-fail');
-    if (onFailOf(primitive, task, interval, policy) !== 'block') continue;
+    const { task, policy, onFail } = policyOf(primitive, node, entry);
+    if (onFail !== 'block') continue;
     const why =
       policy?.toLowerCase() === 'block'
         ? 'has on-fail=block'

@@ -1,10 +1,18 @@
 /** The node attributes behind a location rule. */
+
+import { agentSetting } from '../../../cib/cluster/attribute-agents.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { constraintOf, type Edit, setNodeAttribute } from './edit.js';
 
-function partsOf({ cib }: Cluster, id: string): Element[] {
+/** The constraint with this ID, or the one that contains a rule or set with it. */
+export const constraintOf = (cib: Element, id: string): Element | undefined =>
+  sectionEntries(cib, 'constraints').find((constraint) => constraint.some((each) => each.id === id));
+
+/** A location rule and all within it. */
+export function partsOf({ cib }: Cluster, id: string): Element[] {
   const rule = [...(constraintOf(cib, id)?.walk() ?? [])].find((each) => each.name === 'rule' && each.id === id);
   return [...(rule?.walk() ?? [])];
 }
@@ -14,13 +22,16 @@ export const attributeOf = (part: Element): string | undefined =>
   [part.get('attribute'), part.get('score-attribute')].find((name) => name !== undefined && name !== '#uname');
 
 /** For example ` (mounted ne yes; here mounted=no)`. Empty unless the ID is that of a rule on node attributes. */
-export function ruleFacts(cluster: Cluster, id: string, { attributes }: Node): string {
+export function ruleFacts(cluster: Cluster, id: string, node: Node): string {
   const parts = partsOf(cluster, id);
   const names = new Set(parts.flatMap((part) => attributeOf(part) ?? []));
   if (!parts[0] || names.size === 0) return '';
-  const values = [...names].map((name) =>
-    attributes.has(name) ? `${name}=${attributes.get(name)}` : `${name} is not set`,
-  );
+  const values = [...names].map((name) => {
+    const value = node.attributes.get(name);
+    const agent = agentSetting(primitivesOf(cluster), name, node);
+    const origin = agent ? ` by ${agent.primitive.xml.id}${agent.target ? `, which tests ${agent.target}` : ''}` : '';
+    return value === undefined ? `${name} is not set${origin}` : `${name}=${value}${origin && `, set${origin}`}`;
+  });
   return ` (${conditionText(parts[0])}; here ${values.join(', ')})`;
 }
 
@@ -38,16 +49,4 @@ export function conditionText(part: Element): string {
     .attributes()
     .flatMap(([name, value]) => (name === 'id' ? [] : `${name}=${value}`))
     .join(' ');
-}
-
-/** Edits that try attribute values with which a rule might no longer ban the node. */
-export function* attributeEdits(cluster: Cluster, id: string, node: string): IterableIterator<Edit> {
-  for (const part of partsOf(cluster, id).toSorted((a, b) => Number(b.has('value')) - Number(a.has('value')))) {
-    const name = part.get('attribute');
-    const value = part.get('value') ?? '1';
-    // Built-in attributes cannot be set, and other characters would need quotes in the suggested command.
-    if (name === undefined || !/^[\w.-]+$/.test(name + value)) continue;
-    const values = /^\d+$/.test(value) ? [0, 1, -1].map((step) => String(Number(value) + step)) : [value];
-    for (const each of values) yield setNodeAttribute(cluster.cib, node, name, each);
-  }
 }

@@ -1,13 +1,13 @@
-import { holdOf } from '../../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { groupOf, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
-import { addScores, INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
-import { isTrue } from '../../../cib/options/boolean.js';
+import { addScores, INFINITY_SCORE } from '../../../cib/number/score.js';
 import { groupBy } from '../../../cib/order/lists.js';
+import { ailmentsOf } from '../obstacles/nodes.js';
+import { obstaclesIn } from '../obstacles/table.js';
 import type { NodeAccount, Part } from './explanation.js';
 import { banText } from './failure.js';
 import { ruleFacts } from './rule.js';
@@ -88,26 +88,13 @@ function nodeAccountOf(primitive: Primitive, node: Node): NodeAccount {
   };
 }
 
-interface NodeState {
-  readonly kind: 'node' | 'standby' | 'maintenance';
-  readonly text: string;
-}
-
 /** The states that keep a node from running resources. */
-export function statesOf(cluster: Cluster, node: Node): NodeState[] {
-  const states: NodeState[] = [];
-  const add = (text: string, kind: NodeState['kind'] = 'node'): void => void states.push({ kind, text });
-  if (node.unclean) add(node.online ? 'unclean' : 'unclean (offline, not yet fenced)');
-  else if (node.pending) add('pending');
-  else if (!node.online) add(holdOf(cluster, node) ? 'offline (held out by fencing-loop-limit)' : 'offline');
-  // The scheduler treats a pending node as if it were in standby.
-  const isInStandby = node.pending ? isTrue(node.attributes.get('standby')) : node.standby;
-  if (isInStandby && node.standbyOnFail) add('in standby after a failure');
-  else if (isInStandby) add('in standby', 'standby');
-  if (node.maintenance) add('in maintenance', 'maintenance');
-  if (node.shutdown && node.online) add('shutting down');
-  return states;
-}
+export const statesOf = (cluster: Cluster, node: Node) =>
+  obstaclesIn(cluster, 'state', { nodes: [node] }).map((at) => ({
+    kind: at.row.kind,
+    text: at.value,
+    setBy: at.row.setBy?.(at),
+  }));
 
 function partOf(entry: Contribution): Part {
   const { source, id, other, score } = entry;
@@ -122,18 +109,13 @@ const IMPLIED: Readonly<Record<string, string>> = {
   '#replica-remote-with-host-remote': "the remote connection to its container's host",
 };
 
-const unhealthy = ({ options }: Cluster, { attributes }: Node): string[] =>
-  [...attributes]
-    .filter(([name, value]) => name.startsWith('#health') && (parseScore(value, options.healthScores) ?? 0) < 0)
-    .map((pair) => pair.join('='));
-
 function textOf(contribution: Contribution): string {
   const { source, id, other, resource, node, score, detail } = contribution;
   switch (source) {
     case 'location':
       return `location constraint ${contribution.constraint ?? id}${ruleFacts(resource.cluster, id ?? '', node)}`;
     case 'health':
-      return `node health (${[id, ...unhealthy(resource.cluster, node)].join('; ')})`;
+      return `node health (${[id, ...ailmentsOf(resource.cluster, node).flatMap((each) => (each.score < 0 ? each.setting : []))].join('; ')})`;
     case 'stickiness':
       return `stickiness on ${detail ?? 'the current node'}`;
     case 'failure':

@@ -54,8 +54,16 @@ export function destinationOf(primitive: Resource): Destination | undefined {
   return { node: assigned, role: promote && !willRun(promote) ? Role.unpromoted : nextRole };
 }
 
-/** A required stop on a healthy node that waits for the stop of a resource that the cluster does not manage. */
-export function blockedStopOf(primitive: Resource): { readonly node: Node; readonly holders: Resource[] } | undefined {
+export interface BlockedStop {
+  readonly node: Node;
+  /** The resources that have to stop first, and that the cluster does not manage. */
+  readonly holders: readonly Resource[];
+  /** Without holders: the ordering after an action that will not run. */
+  readonly order?: { readonly constraint: string; readonly first: Resource; readonly task: string };
+}
+
+/** A required stop on a healthy node that waits for an action that will not run. */
+export function blockedStopOf(primitive: Resource): BlockedStop | undefined {
   const [node] = primitive.activeNodes;
   const stop = node?.online && !node.unclean && primitive.managed ? latestAction(primitive, 'stop', node) : undefined;
   if (!node || !stop || stop.optional || stop.runnable) return undefined;
@@ -67,7 +75,19 @@ export function blockedStopOf(primitive: Resource): { readonly node: Node; reado
   const holders = [...waiting].flatMap(({ resource }) =>
     resource && isPrimitive(resource) && !resource.managed ? resource : [],
   );
-  return holders.length > 0 ? { node, holders } : undefined;
+  if (holders.length > 0) return { node, holders };
+  const [order] = [...waiting].flatMap(blockingOrders);
+  return order && { node, holders, order };
+}
+
+/** The constraints that make a stop wait for another kind of action, which is not required or cannot run. */
+function blockingOrders({ resource, before }: Action): NonNullable<BlockedStop['order']>[] {
+  return (resource?.cluster.orderings ?? []).flatMap(({ constraint, firstResource: first, thenResource, thenTask }) => {
+    if (!constraint || !first || thenResource !== resource || !/(?:^|_)stop(?:_0)?$/.test(thenTask)) return [];
+    const cause = before.find(({ action }) => action.resource === first && (action.optional || !action.runnable));
+    const task = cause?.action.task.replace(/(?<=mote)d$/, '').replace('running', 'start');
+    return task && !task.startsWith('stop') ? { constraint, first, task } : [];
+  });
 }
 
 const isStalled = (action: Action): boolean =>

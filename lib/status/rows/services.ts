@@ -11,7 +11,7 @@ import { groupBy } from '../../../cib/order/lists.js';
 import { accountOf, nodeNames } from '../../services/account.js';
 import { missingIn } from '../../services/down.js';
 import { holdsInColumn } from '../../services/hold.js';
-import { awaitsRelease, holdsOn } from '../../services/holds.js';
+import { awaitsRelease, holdsOn } from '../../services/obstacles/views.js';
 import { isSettled, SERVICE_STATES, type ServiceState } from '../../services/states.js';
 import { unmonitoredAmong } from '../../services/unmonitored.js';
 import { activityOf, changesByService } from './activity.js';

@@ -1,6 +1,6 @@
 /** Health and audit report the present state of services, not that after the pending transition. */
 import t from 'tap';
-import { obstaclesIn } from '../../../lib/health/checks/obstacles.js';
+import { leftoversIn } from '../../../lib/health/checks/leftovers.js';
 import { checkServices } from '../../../lib/health/checks/services.js';
 import { existingFaults } from '../../../lib/prediction/audit.js';
 import { baseline } from '../../../lib/prediction/engine/predict.js';
@@ -98,7 +98,7 @@ t.test('a cleanup is no fix for a service that its failures keep down', async (t
       ['db', 'stop', node, 0],
     ]);
     const transient = Object.fromEntries(nodes.map((node) => [node, { 'fail-count-db#start_0': 'INFINITY' }]));
-    return obstaclesIn(scheduled({ ...BASE, active, operations, transient })).map(({ finding }) => finding);
+    return leftoversIn(scheduled({ ...BASE, active, operations, transient })).map(({ finding }) => finding);
   };
   const everywhere = findingsAfter(['n1', 'n2', 'n3'], {}).map(({ fix, inspect }) => [fix, inspect]);
   t.same(everywhere, Array(3).fill([undefined, 'crm resource why db']));

@@ -5,7 +5,7 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { wantedRole } from '../../../cib/cluster/placement/services.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
-import { holdsOn } from '../../../lib/services/holds.js';
+import { holdsOn } from '../../../lib/services/obstacles/views.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { onlineCib } from '../../harness/stepped-cluster.js';
 

@@ -14,6 +14,14 @@ function pcsWords(correction: Correction): string[] {
       return ['constraint', 'delete', correction.id];
     case 'option':
       return ['property', 'set', `${correction.name}=${correction.value}`];
+    case 'default':
+      return ['resource', 'defaults', 'update', `${correction.name}=${correction.value}`];
+    case 'refresh':
+      return ['resource', 'refresh', correction.resource];
+    case 'confirm':
+      return ['stonith', 'confirm', correction.node];
+    case 'activate':
+      return ['booth', 'ticket', 'unstandby', correction.ticket];
     case 'start':
       return ['resource', 'enable', correction.resource];
     case 'manage':

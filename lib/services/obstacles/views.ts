@@ -1,0 +1,75 @@
+/** The columns of the table, as the views read them. */
+
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import { isPrimitive, outermost, printableId, withinAll } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { bansOn, familyOf } from '../bans.js';
+import type { Cause } from '../cause.js';
+import type { Lift } from '../copy.js';
+import { crmCommand, fixText } from '../explain/correction.js';
+import type { Obstacle } from '../explain/explanation.js';
+import type { Subject } from '../explain/subject.js';
+import { holdText, isBanKind, kindOfHold } from '../hold.js';
+import { awaitedFencings } from './actions.js';
+import { obstaclesIn, type Selection } from './table.js';
+
+export const everythingIn = ({ nodes, resources }: Cluster): Required<Omit<Selection, 'subject'>> => ({
+  nodes,
+  resources: withinAll(resources).filter(({ removed }) => !removed),
+});
+
+/** Conditions other than node scores that keep a resource from running or being managed. */
+export function obstaclesOf(subject: Subject): (Obstacle & Pick<Cause, 'setBy'>)[] {
+  const { primitives, resource } = subject;
+  const selection = { subject, resources: primitives, nodes: primitives.flatMap(awaitedFencings) };
+  const seen = new Set<string>();
+  return obstaclesIn(resource.cluster, 'text', selection)
+    .filter(({ value }) => !seen.has(value) && seen.add(value))
+    .map((at) => {
+      const setBy = at.row.setBy?.(at);
+      const kind = at.row.kind as Obstacle['kind'];
+      return { kind, ...(at.resource && { resource: at.resource.id }), text: at.value, ...(setBy && { setBy }) };
+    });
+}
+
+/**
+ * @param copies one resource, or all its instances in a clone
+ * @param needs those of its account
+ */
+export function holdsOn(copies: readonly Resource[], needs: readonly string[] = []): string[] {
+  const resources = familyOf(copies).filter(({ removed }) => !removed);
+  const found = copies[0] ? obstaclesIn(copies[0].cluster, 'hold', { resources }) : [];
+  const members = resources.filter(isPrimitive).length;
+  const counts = new Map<string, number>();
+  for (const { value, resource } of found)
+    if (isPrimitive(resource)) counts.set(value[0], (counts.get(value[0]) ?? 0) + 1);
+  const holds = found.map(({ value: [kind, subject], resource }) =>
+    holdText(
+      kind,
+      subject ?? (isPrimitive(resource) && counts.get(kind) !== members ? printableId(resource) : undefined),
+    ),
+  );
+  return [...needs.map((id) => holdText('needs', id)), ...new Set(holds)];
+}
+
+/** Whether a healthy service has a hold that somebody should end. A routine ban is part of its design. */
+export const awaitsRelease = (service: Resource, holds: readonly string[]): boolean =>
+  holds.some((hold) => !isBanKind(kindOfHold(hold)) && kindOfHold(hold) !== 'needs') ||
+  (holds.length > 0 && bansOn([service]).some(({ isRoutine }) => !isRoutine));
+
+/** All that an operator's next step ends. The instances of a clone repeat theirs. */
+export const waitsIn = (cluster: Cluster): Lift[] =>
+  obstaclesIn(cluster, 'wait', everythingIn(cluster)).map(({ value, resource, lift }) => ({
+    ...value,
+    ...(resource && { service: outermost(resource).id }),
+    apply: lift,
+  }));
+
+/** For the status, and for a command that has not ended an obstacle: its notice, and what ends it. */
+export function noticesIn(cluster: Cluster, selection: Selection, commandOf = crmCommand): string[] {
+  const lines = obstaclesIn(cluster, 'notice', selection).map(({ value, end }) => {
+    const edit = end();
+    return `${value}.${edit ? ` To end this, ${fixText(edit.repair, edit.corrections.map(commandOf))}.` : ''}`;
+  });
+  return [...new Set(lines)];
+}
