@@ -116,5 +116,6 @@ function moveOf(moved: Resource, node: string): Edit[] {
       sectionIn(cib, 'constraints')?.append(new Element('rsc_location', move));
     },
   };
-  return promotable || whereActive(moved).all < 2 ? [edit] : [];
+  const isMovable = promotable || (whereActive(moved).all < 2 && !moved.thisWithColocations.some(confinesClone));
+  return isMovable ? [edit] : [];
 }

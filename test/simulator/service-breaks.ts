@@ -24,9 +24,9 @@ export const SERVICE_BREAKS: readonly Break[] = [
   {
     name: 'views: the rows omit a reached threshold',
     story: 'views',
-    file: 'lib/services/holds.js',
-    from: '...thresholdNodes(primitives)',
-    to: '...[]',
+    file: 'lib/services/obstacles/failures.js',
+    from: "['threshold', node.name]",
+    to: 'false',
     violation: /^views differ on the cause/,
     seed: 3,
   },

@@ -55,7 +55,7 @@ export const SAFEGUARD = row('subject', safeguardsOf, {
 
 const REMOVED = row('resource', ({ resource }) => resource.removed, {
   kind: 'removed',
-  settings: ['clone-max'],
+  settings: ['clone-max', 'clone-node-max', 'globally-unique'],
   text({ resource }) {
     const clone = cloneOf(resource);
     if (clone) return `${resource.id} exceeds the instance limit (clone-max=${clone.cloneMax})`;
@@ -106,7 +106,7 @@ const NO_NODE = row(
   ({ resource }) => wantsStart(resource) && !resource.assigned && !hasCandidate(resource),
   {
     kind: 'no-node',
-    settings: ['symmetric-cluster', 'placement-strategy', 'resource-stickiness', 'clone-node-max'],
+    settings: ['symmetric-cluster', 'placement-strategy', 'resource-stickiness', 'clone-node-max', 'node-health-base'],
     text: ({ resource }) => `no node can run ${resource.id}`,
   },
 );

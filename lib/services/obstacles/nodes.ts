@@ -58,14 +58,7 @@ function recoveryOf({ cib }: Cluster, node: Node, name: string): Edit {
 
 const HEALTH = row('node', ({ cluster, node }) => ailmentsOf(cluster, node), {
   kind: 'health',
-  settings: [
-    '#health',
-    'node-health-strategy',
-    'node-health-base',
-    'node-health-green',
-    'node-health-yellow',
-    'node-health-red',
-  ],
+  settings: ['#health', 'node-health-strategy', 'node-health-green', 'node-health-yellow', 'node-health-red'],
   finding({ node, name, setting, reading, score }) {
     const effect = score <= -INFINITY_SCORE ? ', so it cannot take over' : `, so its score is lowered by ${-score}`;
     const text = `its health attribute ${name} is ${reading}${score < 0 ? effect : ''}`;

@@ -45,6 +45,6 @@ function promotionBansText(instances: readonly Primitive[]): string {
 
 export const UNPROMOTED = row('subject', ({ subject }) => unpromotedIn(subject), {
   kind: 'unpromoted',
-  settings: ['promoted-max', 'promoted-node-max', 'promotable'],
+  settings: ['promoted-max', 'promoted-node-max'],
   text: ({ resource, reason }) => `no instance of ${resource.id} can be promoted${reason ? `: ${reason}` : ''}`,
 });

@@ -27,7 +27,8 @@ async function setStandbyOf(
   const verb = wanted === 'off' ? 'online' : 'standby';
   if (all && words.length > 0)
     return rejection('invalid', `${session.command}: Should either use --all or specific node(s)`);
-  const known = nodeNamesIn(await queryCib(await session.cib()));
+  const present = await queryCib(await session.cib());
+  const known = nodeNamesIn(present);
   const named = all ? known : words.length > 0 ? words : [await nodeName(session)];
   const targets = named.map((name) => spelledAsIn(known, name) ?? name);
   const unknown = targets.filter((name) => !known.includes(name));
@@ -38,6 +39,10 @@ async function setStandbyOf(
   const warnings: Remark[] = [];
   await operate(session, (cib) => setStandby(cib, targets, wanted, manager, warnings), { intents: goals }, warnings);
   for (const { text } of warnings) session.say('warning', text);
+  if (verb === 'online') {
+    const { nodeNotices } = await import('../../../lib/status/notices.js');
+    for (const text of nodeNotices(present, targets, session.now().getTime())) session.say('warning', text);
+  }
   return { ...remarks(...targets.map((name) => `${verb} node ${name}`)), goals };
 }
 

@@ -14,6 +14,7 @@ import { type EventContext, openEventAccess } from '../../../lib/history/live/ac
 import { fencingHistory, fencingOutputs, unresolvedFailures } from '../../../lib/history/live/failed-fencing.js';
 import { failedStops } from '../../../lib/history/live/failed-stops.js';
 import { outputLines } from '../../../lib/services/explain/output-text.js';
+import { statusNotices } from '../../../lib/status/notices.js';
 
 const MAX_NAMED = 3;
 
@@ -35,7 +36,7 @@ async function fencingHints(context: EventContext, secretNames: RegExp | undefin
 async function clusterHints(context: EventContext, waits: readonly Wait[], now: number): Promise<string[]> {
   const { root } = await upgradeConfigured(requireVisibleRoot(await queryCib(await context.cib())));
   const cluster = unpack(root, { now, noCounts: true });
-  return [...maintenanceHints(cluster), ...(await resourceHints(context, cluster, waits))];
+  return [...statusNotices(cluster), ...maintenanceHints(cluster), ...(await resourceHints(context, cluster, waits))];
 }
 
 /** As in Pacemaker, the list of nodes shows only the standby of a node that is in both modes. */

@@ -79,9 +79,9 @@ const matchesIn = (text: string, pattern: RegExp): string[] => [...text.matchAll
 /** The lines that a user would copy, in one list for each suggestion. */
 const suggestionsIn = (output: string): string[][] => [
   ...matchesIn(output, /^Suggested change: .*\n((?: {2}.*\n)+)/gm).map((text) => text.trim().split(/\n +/)),
-  ...matchesIn(output, /^(?:Fix: +|To move: )(?:correct .* `)?(crm [^`\n]*)/gm).map((line) => line.split('; ')),
+  ...matchesIn(output, /^(?:Fix: +|To move: )(?:.*, then run `)?(crm [^`\n]*)/gm).map((line) => line.split('; ')),
   ...matchesIn(output, /((?:^ +fix: .*\n)+)/gm).map((text) => matchesIn(text, /fix: (.*)/g)),
-  ...matchesIn(output, /(?:(?<!error, then )run|as in|did you mean) `(.*?)`/g).map((line) => [
+  ...matchesIn(output, /(?:(?<!, then )run|as in|did you mean) `(.*?)`/g).map((line) => [
     line.replace(/^(?!crm )/, 'crm '),
   ]),
 ];

@@ -39,8 +39,8 @@ const MONITOR = (id: string): string =>
 
 export const TROUBLES: Readonly<Record<string, (names: Names) => Trouble>> = {
   'a constraint and a preference': ({ id, home, away }) => ({
-    constraints: location('off', id, away, '-INFINITY') + location('home', id, home, '50'),
-    allowed: ['off', 'home', `cli-prefer-${id}`],
+    constraints: location('off', id, away, '-10') + location('home', id, home, '50'),
+    allowed: ['home', `cli-prefer-${id}`],
   }),
   'a ban and standby': ({ id, away }) => ({
     constraints: location(`cli-ban-${id}-on-away`, id, away, '-INFINITY'),
@@ -79,16 +79,18 @@ export const TROUBLES: Readonly<Record<string, (names: Names) => Trouble>> = {
     nodes: [home, 'other', escaped(away)],
     meta: { 'clone-max': '2' },
     constraints:
-      location('off', id, away, '-INFINITY') + location('home', id, home, '50') + location('too', id, 'other', '50'),
+      location(`cli-ban-${id}-on-away`, id, away, '-INFINITY') +
+      location('home', id, home, '50') +
+      location('too', id, 'other', '50'),
     active: members.length > 1 || members[0] === id ? {} : { [`${members[0]}:0`]: home, [`${members[0]}:1`]: 'other' },
-    allowed: ['off', `cli-prefer-${id}`],
+    allowed: [`cli-ban-${id}-on-away`, `cli-prefer-${id}`],
   }),
   'a rule': ({ id, home, away, value }) => ({
     constraints: `<rsc_location id="tiered" rsc="${id}"><rule id="rule" score="-INFINITY">
       <expression id="test" attribute="tier" operation="ne" value="${value}"/></rule></rsc_location>`,
     attributes: { [escaped(home)]: { tier: value } },
     active: {},
-    allowed: [`${away} tier`, 'tiered', `cli-prefer-${id}`],
+    allowed: [`${away} tier`, `cli-prefer-${id}`],
   }),
   'a ticket': ({ id, value }) => ({
     constraints: `<rsc_ticket id="ticketed" rsc="${id}" ticket="${value}"/>`,
@@ -101,7 +103,7 @@ export const TROUBLES: Readonly<Record<string, (names: Names) => Trouble>> = {
       <rsc_order id="after" first="dbs" first-action="promote" then="${id}" then-action="start"/>`,
     transient: { [escaped(home)]: { 'master-db': '100' }, [escaped(away)]: { 'master-db': '10' } },
     active: { db: `${escaped(home)} promoted` },
-    allowed: ['cli-prefer-dbs', 'with', `${id} interleave`],
+    allowed: ['cli-prefer-dbs', `${id} interleave`],
   }),
   'a finding of the checks': ({ id }) => ({
     resources: `<clone id="dbs">${meta('dbs', { promotable: 'true' })}${primitive('dépôt2')}</clone>`,

@@ -1,4 +1,5 @@
 import { offValue } from '../../../cib/view/view.js';
+import { queryCib } from '../../../lib/clients/cib/find.js';
 import { nodeNamesIn } from '../../../lib/editing/edits.js';
 import { type Noun, type PcsCommand, withoutArguments } from '../cli/command.js';
 import type { PcsContext } from '../cli/context.js';
@@ -6,6 +7,7 @@ import { CommandLineError, Refused } from '../cli/errors.js';
 import { checkedWait } from '../cli/wait.js';
 import { warnOfOverrides } from '../editing/overrides.js';
 import { runLocalRoute } from '../pcsd/local.js';
+import { pcsCommand } from '../resource/why.js';
 import { runTool } from '../system/tool.js';
 import { attribute, utilization } from './attributes.js';
 import { missingNode, nodeIn, setNodeValues } from './edit.js';
@@ -47,6 +49,12 @@ const modeCommand = (name: 'standby' | 'maintenance', on: boolean, help: string)
     });
     const owners = nodes.map((node) => workspace.findNode(node));
     await warnOfOverrides(context, owners, 'instance_attributes', [[name, on ? 'on' : '']]);
+    if (name === 'standby' && !on) {
+      const { nodeNotices } = await import('../../../lib/status/notices.js');
+      const cib = await queryCib(await context.cib());
+      for (const text of nodeNotices(cib, nodes, context.world.now().getTime(), pcsCommand))
+        context.reports.warning(text);
+    }
     await wait.reached(name === 'standby' && on ? [...nodes].map((node) => ({ kind: name, node })) : []);
   },
 });

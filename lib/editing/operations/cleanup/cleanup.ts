@@ -1,8 +1,9 @@
 /** A cleanup or refresh, for crm and crm_resource. */
 
+import { doubleRunsOf } from '../../../../cib/cluster/double-runs.js';
 import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../../cib/cluster/model/node.js';
-import { isRemoteNode, topResource, within } from '../../../../cib/cluster/model/relations.js';
+import { isRemoteNode, topResource, within, withinAll } from '../../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import { DOUBLE_RUN, DOUBLE_RUNS, readDoubleRun } from '../../../../cib/document/double-runs.js';
 import { hashOrder } from '../../../../cib/order/hash.js';
@@ -10,6 +11,7 @@ import { xpathLiteral } from '../../../../cib/xpath/literal.js';
 import type { CibClient } from '../../../clients/cib/client.js';
 import { withClient } from '../../../clients/with-client.js';
 import type { Daemons } from '../../../command/daemons.js';
+import { noticesIn } from '../../../services/obstacles/views.js';
 import type { State } from '../../locations/plan.js';
 import { type OperationEdits, OperationFailed, type Remark } from '../operation.js';
 import { checksOf, checksRemark } from './checks.js';
@@ -67,20 +69,27 @@ export function cleanup(state: State, wanted: Cleanup, target: CleanupTarget, re
     async send(client) {
       await withDaemons(client, daemons, (connected) => request(state.cluster, wanted, connected, remarks));
       await dismissDoubleRuns(client, state.cluster, roots, node);
+      // A refresh is how the cluster learns that a copy has been stopped.
+      const resources = failures ? withinAll(roots ?? state.cluster.resources) : [];
+      for (const text of noticesIn(state.cluster, { resources })) remarks.push({ code: 'overridden', text });
     },
   };
 }
 
-/** @param roots undefined for all resources, including deleted ones */
+/**
+ * The record of a double run stays while both copies run.
+ * @param roots undefined for all resources, including deleted ones
+ */
 async function dismissDoubleRuns(
   client: CibClient,
-  { cib }: Cluster,
+  cluster: Cluster,
   roots: readonly Resource[] | undefined,
   node: Node | undefined,
 ): Promise<void> {
-  for (const { resource, nodes } of cib.child('status')?.elements(DOUBLE_RUN).map(readDoubleRun) ?? []) {
+  const lasting = doubleRunsOf(cluster).map(({ resource }) => resource);
+  for (const { resource, nodes } of cluster.cib.child('status')?.elements(DOUBLE_RUN).map(readDoubleRun) ?? []) {
     const isNamed = roots?.some((root) => [...within(root)].some(({ xml }) => xml.id === resource)) ?? true;
-    if (!isNamed || (node && !nodes.split(' ').includes(node.name))) continue;
+    if (!isNamed || lasting.includes(resource) || (node && !nodes.split(' ').includes(node.name))) continue;
     const xpath = `${DOUBLE_RUNS}[@id=${xpathLiteral(resource)}]`;
     await client.call({ operation: 'delete', xpath, options: { multiple: true } });
   }

@@ -79,7 +79,7 @@ t.test('why does not detach a resource from what it needs', async (t) => {
     '<rsc_order id="o" first="y" then="x"/>',
   ]) {
     const constraints = `${need}<rsc_location id="ban" rsc="y" node="n1" score="-INFINITY"/>`;
-    t.equal(advice({ resources: x + y, nodes: ['n1'], constraints }), 'crm configure delete ban', need);
+    t.equal(advice({ resources: x + y, nodes: ['n1'], constraints }), '', need);
   }
 });
 
@@ -94,10 +94,10 @@ t.test('why finds what keeps the primary from a dependant', async (t) => {
   const ban = (id: string): string =>
     `<rsc_location id="${id}" rsc="dbs"><rule id="r" role="Promoted" score="-INFINITY">
       <expression id="e" attribute="#uname" operation="defined"/></rule></rsc_location>`;
-  t.equal(advice({ ...SCORED, constraints: WITH_PRIMARY + ban('ban') })?.command, 'crm configure delete ban');
+  t.equal(advice({ ...SCORED, constraints: WITH_PRIMARY + ban('ban') }), undefined);
   t.match(
     advice({ ...SCORED, constraints: WITH_PRIMARY + ban('drbd-fence-by-handler-r0') })?.change,
-    'protect the data',
+    /^let DRBD resynchronise/,
   );
   const stopped = { resources: DBS + x, constraints: WITH_PRIMARY, options: { 'stop-all-resources': 'true' } };
   t.match(advice(stopped)?.command, 'stop-all-resources=false');

@@ -146,16 +146,13 @@ t.test('no stop is announced that cannot happen', async (t) => {
   }
 });
 
-t.test('a clone that follows a primitive needs the colocation reversed', async (t) => {
+t.test('a clone that follows a primitive is not moved, and its colocation stays', async (t) => {
   const cib = cibOf({
     resources: `<clone id="xs">${x}</clone>${y}`,
     constraints: '<rsc_colocation id="c" rsc="xs" with-rsc="y" score="INFINITY"/>',
     active: { y: 'n1', 'x:0': 'n1' },
   });
-  t.match(whyIn(cib, 'n2').remedy, {
-    change: 'swap the resources of the colocation constraint c, so that y follows xs',
-    result: /would run on (?=.*n1)(?=.*n2)(?=.*n3)/,
-  });
+  t.equal(whyIn(cib, 'n2').remedy, undefined);
 });
 
 t.test('a constraint with a rule is named by its own id, also if it shares the rule', (t) => {

@@ -206,7 +206,7 @@ t.test('the smallest change', (t) => {
       'crm resource start x',
     ],
     [
-      'lift the one ban that matters',
+      'a ban of the configuration stays',
       {
         resources: x,
         nodes: ['n1'],
@@ -214,7 +214,7 @@ t.test('the smallest change', (t) => {
           location('a', 'x', 'n1', '-5') + location('b', 'x', 'n1', '-INFINITY') + location('z', 'x', 'n1', '9'),
       },
       undefined,
-      'crm configure delete b',
+      undefined,
     ],
     [
       'clear failures',
@@ -269,9 +269,12 @@ t.test('the smallest change', (t) => {
     ],
     [
       'lift a ban, and ask for it',
-      { resources: x, constraints: location('a', 'x', 'n1', '50') + location('b', 'x', 'n3', '-INFINITY') },
+      {
+        resources: x,
+        constraints: location('a', 'x', 'n1', '50') + location('cli-ban-x-on-n3', 'x', 'n3', '-INFINITY'),
+      },
       'n3',
-      'crm configure delete b; crm resource move x n3',
+      'crm resource clear x; crm resource move x n3',
     ],
     ['start the node', { resources: x, nodes: ['!n1'] }, undefined, 'crm cluster start n1'],
     ['nothing helps', { resources: x, nodes: [] }, undefined, undefined],
@@ -525,7 +528,7 @@ t.test('no command is suggested that would have no effect', async (t) => {
   const resources = primitive('x');
   const constraints = '<rsc_ticket id="t" rsc="x" ticket="site"/>';
   const status = '<tickets><ticket_state id="site" granted="true" standby="true"/></tickets>';
-  t.match(why({ resources, constraints, status }, 'x').remedy, { change: /^activate the ticket site/, command: /^$/ });
+  t.match(why({ resources, constraints, status }, 'x').remedy, { command: /^crm site ticket activate site$/ });
   const health = { resources, options: { 'node-health-strategy': 'migrate-on-red' } };
   const red = { n1: { '#health-disk': 'red' } };
   t.equal(
@@ -536,7 +539,7 @@ t.test('no command is suggested that would have no effect', async (t) => {
   const agent = '<clone id="cpus"><primitive id="cpu" class="ocf" provider="pacemaker" type="HealthCPU"/></clone>';
   const monitored = { ...health, resources: resources + agent, transient: { n1: { '#health-cpu': 'red' } } };
   const command = 'crm resource meta cpus set allow-unhealthy-nodes true';
-  t.match(why(monitored, 'cpus', 'n1').remedy, { change: /^set allow-unhealthy-nodes of cpus to true$/, command });
+  t.match(why(monitored, 'cpus', 'n1').remedy, { change: /^set allow-unhealthy-nodes of cpus to true/, command });
   t.match(why(monitored, 'x', 'n1').remedy, { change: /^set allow-unhealthy-nodes .* and fix the problem/, command });
 });
 

@@ -63,7 +63,7 @@ for (const member of ['spool', 'smtp', 'imap']) {
     const constraints = `<rsc_location id="ban" rsc="${member}" node="n2" score="-INFINITY"/>`;
     const { causes, remedy } = why(site({ active: RUNNING, constraints }), 'mail', 'n2');
     t.same(causes, [`${member} cannot run on n2: location constraint ban`]);
-    t.equal(remedy?.commands[0], 'crm configure delete ban');
+    t.equal(remedy, undefined, 'the ban is a protection');
   });
 }
 
