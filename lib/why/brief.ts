@@ -145,7 +145,11 @@ export function briefText(explanation: Explanation, now: number): string {
     { label: 'Output', lines: outputLines(explanation), least: 1 },
     { label: 'Placed', lines: explanation.placement ?? [], least: 0 },
     { label: 'Changed', lines: change && !change.isCause ? [authorText(change, now)] : [], least: 0 },
-    { label: isWell && explanation.remedy && node !== undefined ? 'To move' : 'Fix', lines: fixLines(explanation), least: 2 },
+    {
+      label: isWell && explanation.remedy && node !== undefined ? 'To move' : 'Fix',
+      lines: fixLines(explanation),
+      least: 2,
+    },
     { label: 'More', lines: [more.filter(Boolean).join('; ')], least: 1 },
   ];
   // Comments and exit reasons must not control the terminal.

@@ -9,8 +9,8 @@ import { blame, type Journal, type PastChange, pastChanges, revisionOf, undoEdit
 import { type ConfiguredObject, nameToMask, type ObjectChange, valuesOf } from '../editing/objects.js';
 import { mergeConfigurations, replacing } from '../editing/workspace.js';
 import type { Explanation, LastChange, Remedy, SettingAuthor } from '../services/explain/explanation.js';
-import { isLimitedByDefault } from '../services/obstacles/switches.js';
 import { type Subject, subjectNamed } from '../services/explain/subject.js';
+import { isLimitedByDefault } from '../services/obstacles/switches.js';
 import { effectOfRepair } from './remedy.js';
 
 const changesOf = ({ cib, entries }: Journal, ...ids: readonly string[]): Iterable<PastChange> =>
