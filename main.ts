@@ -119,6 +119,10 @@ async function runCommand(name: string, args: string[]): Promise<number> {
     const { runAbout } = await import('./tools/about.js');
     return runAbout(name, args);
   }
+  if (name === 'relay') {
+    await (await import('./lib/remote/relay.js')).runRelay(process.env);
+    process.exit(0);
+  }
   if (name === 'complete') {
     const { runComplete } = await import('./completions/candidates.js');
     return runComplete(args, process.env);

@@ -1,12 +1,14 @@
 /** Searches everything that help knows: commands, options, topics, properties and the installed agents. */
+
 import { CLUSTER_OPTIONS } from '../cib/options/cluster.js';
 import type { OptionList } from '../cib/options/option.js';
 import { PRIMITIVE_META } from '../cib/options/primitive.js';
 import { agentText } from '../cib/view/agent.js';
-import { agentFile, installedAgents } from '../lib/agents/list.js';
+import { agentFile, installedAgents, ocfDirectory } from '../lib/agents/list.js';
+import { clusterNode } from '../lib/os/cluster-node.js';
 import type { Environment } from '../lib/os/environment.js';
-import { readIfReadable } from '../lib/os/fs/read.js';
 import { printable } from '../lib/os/logging/printable.js';
+import { nodeText } from '../lib/os/node-files.js';
 import { namesFor } from './everyday-words.js';
 import { type EntryWithPath, isNamed } from './lookup.js';
 import { OPTIONS } from './options.js';
@@ -57,6 +59,9 @@ const distinct = (matches: readonly Match[]): Match[] => [
   ...new Map(matches.map((each) => [each.name, each])).values(),
 ];
 
+/** Must precede `findMatches`. */
+export const loadAgents = (env: Environment): Promise<void> => clusterNode.load(ocfDirectory(env), '*');
+
 /** The agent's own description precedes those of its parameters. */
 const SUMMARY = /<shortdesc[^>]*>([^<]*)<|<parameter\b/;
 
@@ -66,7 +71,7 @@ function agentSummaries(env: Environment): { readonly name: string; readonly sum
   const agents = installedAgents(env).filter(({ standard }) => standard !== 'service');
   return agents.map((agent) => {
     const file = agent.standard === 'ocf' ? agentFile(agent, env) : undefined;
-    const summary = SUMMARY.exec((file && readIfReadable(file)) ?? '')?.[1]
+    const summary = SUMMARY.exec((file && nodeText(file)) ?? '')?.[1]
       ?.replace(/\s+/g, ' ')
       .trim();
     return { name: printable(agentText(agent)), summary: printable(summary || 'Installed agent') };

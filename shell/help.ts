@@ -68,7 +68,8 @@ function optionHelp(options: readonly Option[], name: string): Help | undefined 
 
 /** The help of the only command of that name, or else a list of matches. */
 async function search(root: Level, words: readonly string[], env: Environment): Promise<Help | undefined> {
-  const [all, { findMatches }] = await Promise.all([allEntries(root), import('./help-search.js')]);
+  const [all, { findMatches, loadAgents }] = await Promise.all([allEntries(root), import('./help-search.js')]);
+  await loadAgents(env);
   const matches = findMatches(all, words, env);
   const only = all.find(({ entry }) => matches.length === 1 && isNamed(entry, words.join(' ')));
   if (!only || isLevel(only.entry)) return matches.length > 0 ? { kind: 'matches', matches } : undefined;

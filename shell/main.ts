@@ -1,19 +1,24 @@
-import { CibError } from '../cib/result/error.js';
+import { CibError, fromFileError } from '../cib/result/error.js';
 import { UsageError } from '../lib/os/arguments/parse.js';
+import { clusterNode } from '../lib/os/cluster-node.js';
 import { shellLine } from '../lib/os/processes/shell-line.js';
 import { isTerminal, writeAll } from '../lib/os/stdio.js';
 import { useSystemZone } from '../lib/os/time/zone.js';
+import type { Destination } from '../lib/remote/ssh.js';
 import { isLevel } from './level.js';
 import { recordedLine } from './line-mask.js';
 import { type CommandLine, parseCommandLine, USAGE } from './options.js';
 import { startupFile } from './preferences/startup.js';
+import { takeDestination } from './remote/destination.js';
 import { report } from './report.js';
 import { answer, runLine } from './run.js';
-import { localHost, Session } from './session.js';
+import { type Environment, localHost, Session } from './session.js';
 import { processConsole } from './terminal/console.js';
 
 /** The version of crmsh that we are compatible with. */
 const VERSION = 'crm 5.0.0 (metronome)';
+
+const now = (): Date => new Date(clusterNode.now());
 
 /**
  * `crm`: run one command, a script or an interactive shell.
@@ -21,11 +26,12 @@ const VERSION = 'crm 5.0.0 (metronome)';
  */
 export async function runShell(args: readonly string[]): Promise<number> {
   useSystemZone();
-  if (args[0] === '--compgen')
-    return (await import('./complete/command-line.js')).completeFor(args.slice(1), () => new Date());
+  if (args[0] === '--compgen') return (await import('./complete/command-line.js')).completeFor(args.slice(1), now);
   let line: CommandLine;
+  let destination: Destination | undefined;
   try {
     line = parseCommandLine(args);
+    if (!line.show) destination = takeDestination(line.host, line.usesSudo, process.env);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     writeAll(2, `${USAGE}crm: ${error.message}\n`);
@@ -42,10 +48,30 @@ export async function runShell(args: readonly string[]): Promise<number> {
     console.out(`${USAGE}\n${TOPICS.find(({ name }) => name === 'CommandLine')?.text}\n`);
     return 0;
   }
-  const session = new Session(env, console, line.options, localHost(env), () => new Date());
-  const { ROOT } = await import('./levels/root/root.js');
+  const [host, { ROOT }] = await Promise.all([destination && logIn(destination, env), import('./levels/root/root.js')]);
+  const session = new Session(env, console, line.options, localHost(env), now);
   session.stack.push(ROOT);
-  const startup = startupFile(env);
+  if (host instanceof CibError) return reportFailedLogin(session, host);
+  try {
+    return await runSession(session, args, line);
+  } finally {
+    host?.close();
+  }
+}
+
+const logIn = async (destination: Destination, env: Environment) =>
+  (await import('./remote/start.js')).useHost(destination, env).catch(fromFileError);
+
+async function reportFailedLogin(session: Session, error: CibError): Promise<number> {
+  const fail = async () => {
+    report(session, error);
+    return { ok: false, status: 1 };
+  };
+  return (await (session.options.format === 'text' ? fail() : answer(session, 'crm --host', fail))).status;
+}
+
+async function runSession(session: Session, args: readonly string[], line: CommandLine): Promise<number> {
+  const startup = startupFile(session.env);
   try {
     await session.applyPreferences();
     await describeForJournal(session, args, line);

@@ -14,6 +14,8 @@ export interface CommandLine {
   readonly options: ShellOptions;
   readonly file: string | undefined;
   readonly cib: string | undefined;
+  readonly host: string | undefined;
+  readonly usesSudo: boolean;
   readonly display: Display | undefined;
   readonly show?: 'help' | 'version';
   /** File for a profile of the run. */
@@ -25,6 +27,8 @@ export interface CommandLine {
 export const OPTIONS = {
   file: value('FILE', 'read commands from a file (- for standard input)', { short: 'f', complete: 'file' }),
   cib: value('NAME', 'work on this shadow copy', { short: 'c', complete: 'shadow' }),
+  host: value('[USER@]HOST', 'work on the cluster of this node, through ssh; the default is CRM_HOST'),
+  sudo: flag('with --host: act as root there, through sudo'),
   force: flag('answer every question with yes', { short: 'F' }),
   override: value('CODE', 'accept the finding with this code, which a refusal names; only this accepts a harm'),
   no: flag('answer every question with no; not a dry run, since most changes ask none', { short: 'n' }),
@@ -173,6 +177,8 @@ function interpret(args: Args<OptionName>): CommandLine {
     },
     file: args.value('file'),
     cib,
+    host: args.value('host'),
+    usesSudo: args.has('sudo'),
     profile: args.value('profile'),
     display: display as Display | undefined,
     ...(args.has('help') ? { show: 'help' } : args.has('version') ? { show: 'version' } : {}),

@@ -1,6 +1,7 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
 import { liveNotice } from '../lib/command/live-notice.js';
 import { reportSuccess } from '../lib/command/success.js';
+import { clusterNode } from '../lib/os/cluster-node.js';
 import { admit } from './admit.js';
 import { HELP_OUTPUT } from './answer/help.js';
 import { withActualIds } from './clone-ids.js';
@@ -30,6 +31,9 @@ export async function runCommand(
     await help(session, command, given.words.slice(1));
     return {};
   }
+  const texts = typed.map(({ text }) => text);
+  const remote = clusterNode.remote && (await import('./remote/line.js'));
+  remote?.admitRemotely(session, command, texts);
   const mayEdit = command.effect === 'edits' || (session.level.edits === true && !isPassive(command));
   const changedBefore = session.answer?.changed;
   if (session.answer && mayEdit) session.answer.changed ??= false;
@@ -56,6 +60,7 @@ export async function runCommand(
   const effect = effectOf(command, input);
   // Only the arguments show that a line such as `resource param ID show NAME` is a query.
   if (session.answer && onlyReports(effect)) session.answer.changed = changedBefore;
+  remote?.admitRemotely(session, command, texts, input);
   admit(session, effect);
   if (changesCluster(effect)) (await session.preferences()).requireSafetyOptions();
   await prepare(session, command, effect);
@@ -64,7 +69,6 @@ export async function runCommand(
   const { change } = session;
   change.add({ kind: 'began', effect });
   const result = await runAndShow(session, command, input, effect);
-  const texts = typed.map(({ text }) => text);
   if (!result.failed && !result.status && !session.previews) reportSuccess(path, texts);
   const edited = !result.failed && effect === 'edits' ? session.level.name : undefined;
   change.add({ kind: 'ended', edited, wants: { goals: result.goals, declared: result.declared } });

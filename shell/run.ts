@@ -1,4 +1,5 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
+import { clusterNode } from '../lib/os/cluster-node.js';
 import { reasonOfExit } from './answer/reason.js';
 import { audienceOf } from './audience.js';
 import { EXIT_FAILED_CHANGE, failedChange, reportingOf, safeguardOf } from './change/options.js';
@@ -124,6 +125,11 @@ export async function answer(
 
 /** Run an action, and then wait for the change that it has made, or follow it, as the options say. */
 export async function concluded(session: Session, action: () => Promise<LineResult>): Promise<LineResult> {
+  const run = () => runAndConclude(session, action);
+  return clusterNode.remote ? (await import('./remote/line.js')).overConnection(session, run) : run();
+}
+
+async function runAndConclude(session: Session, action: () => Promise<LineResult>): Promise<LineResult> {
   const change = new LineChange();
   session.change = change;
   try {

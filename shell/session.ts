@@ -10,6 +10,7 @@ import { withOverrides } from '../lib/command/override.js';
 import type { Workspace } from '../lib/editing/workspace.js';
 import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
+import { clusterNode } from '../lib/os/cluster-node.js';
 import { withoutDomain } from '../lib/os/net/host-name.js';
 import { type Audience, audienceOf } from './audience.js';
 import { LineChange } from './change/steps.js';
@@ -89,7 +90,8 @@ export interface Outside {
 
 export type Environment = Record<string, string | undefined>;
 
-export const localHost = (env: Environment): string => env['METRONOME_NODE'] ?? withoutDomain(hostname());
+export const localHost = (env: Environment): string =>
+  env['METRONOME_NODE'] ?? withoutDomain(clusterNode.remote?.hostName ?? hostname());
 
 /** The state of one shell: its level, connections and staged edits. */
 export class Session extends SessionOutput implements SetupContext {
@@ -210,7 +212,8 @@ export class Session extends SessionOutput implements SetupContext {
 
   get prompt(): string {
     const path = this.stack.slice(1).map(({ name }) => name);
-    return `crm(${this.cibName}/${this.host})${path.join(' ')}# `;
+    const cluster = clusterNode.remote?.clusterName;
+    return `crm(${this.cibName}/${cluster ? `${cluster}@` : ''}${this.host})${path.join(' ')}# `;
   }
 
   /** The environment for the gate, with the overrides of the command line. */
@@ -280,6 +283,8 @@ export class Session extends SessionOutput implements SetupContext {
   async runner(login?: Login): Promise<Runner> {
     throwIfInterrupted();
     if (this.isPreviewing) return refuseOutside();
+    if (clusterNode.remote)
+      return suppliedRunner(this, async () => (await import('./remote/runner.js')).hostRunner(this));
     return suppliedRunner(
       this,
       async () => this.outside.runner ?? (await import('./ssh.js')).runnerFor(this, await this.preferences(), login),

@@ -4,6 +4,7 @@ import type { CibClient } from '../lib/clients/cib/client.js';
 import { withCall } from '../lib/clients/cib/forced.js';
 import type { Daemons } from '../lib/command/daemons.js';
 import type { Runner } from '../lib/hosts/runner.js';
+import { clusterNode } from '../lib/os/cluster-node.js';
 import { asTrialOfLine, needsAdmission, safeguardOf } from './change/options.js';
 import { allowanceOf } from './effect.js';
 import type { Session } from './session.js';
@@ -44,12 +45,16 @@ async function checkUnguarded(session: Session, client: CibClient, { operation }
   throw new CibError('ENOTSUP', `${safeguard} cannot cover a change that has no plan; nothing was changed`);
 }
 
-/** @throws CibError unless the present command may write now */
+/**
+ * Precedes every write.
+ * @throws CibError unless the present command may write now
+ */
 function checkWrite(session: Session, backend: CibClient['backend']): void {
   const { writes } = allowanceOf(session.effect);
   if (writes === 'none' || (writes === 'copies' && backend === 'live')) throw undeclared(session, 'change the cluster');
   if (writes === 'planned' && needsAdmission(session, backend === 'shadow'))
     throw undeclared(session, 'write without a plan');
+  if (backend === 'live') clusterNode.remote?.noteWrite();
 }
 
 export const suppliedCib = (session: Session, client: CibClient): CibClient =>

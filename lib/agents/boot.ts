@@ -1,6 +1,7 @@
 /** Whether systemd starts a unit at boot, outside the cluster's control. */
-import { realpathSync } from 'node:fs';
+
 import { basename, join } from 'node:path';
+import { clusterNode } from '../os/cluster-node.js';
 import { entries } from './files.js';
 import { UNIT_DIRECTORIES, unitFile, unitName } from './list.js';
 
@@ -50,7 +51,7 @@ export async function unitState(
 function ownName(alias: string, directories: readonly string[]): string {
   const file = unitFile(alias, directories);
   const instance = /@.*(?=\.)/.exec(alias)?.[0] ?? '@';
-  return file === undefined ? alias : basename(realpathSync(file)).replace('@.', () => `${instance}.`);
+  return file === undefined ? alias : basename(clusterNode.realPath(file)).replace('@.', () => `${instance}.`);
 }
 
 /** The units that a generator makes want or require this one. */

@@ -1,5 +1,6 @@
-import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { clusterNode } from '../os/cluster-node.js';
 import type { Environment } from '../os/environment.js';
 
 /**
@@ -16,17 +17,18 @@ interface CacheEntry {
 }
 
 function pathFor(agent: string, env: Environment): string | undefined {
-  const base = env['XDG_CACHE_HOME'] || (env['HOME'] ? join(env['HOME'], '.cache') : undefined);
-  return base === undefined ? undefined : join(base, 'metronome', 'agents', agent.replaceAll('/', '_'));
+  const cache = env['XDG_CACHE_HOME'] || (env['HOME'] && join(env['HOME'], '.cache'));
+  const base = clusterNode.remote?.directory ?? (cache && join(cache, 'metronome'));
+  return base ? join(base, 'agents', agent.replaceAll('/', '_')) : undefined;
 }
 
 /** The cached metadata, unless the agent's file has changed. */
 export function readCached(agent: string, file: string, env: Environment): string | undefined {
-  const path = pathFor(agent, env);
-  if (path === undefined) return undefined;
   try {
+    const path = pathFor(agent, env);
+    if (path === undefined) return undefined;
     const entry = JSON.parse(readFileSync(path, 'utf8')) as CacheEntry;
-    const { mtimeMs, size } = statSync(file);
+    const { mtimeMs, size } = clusterNode.stat(file) ?? {};
     return entry.file === file && entry.modified === mtimeMs && entry.size === size ? entry.metadata : undefined;
   } catch {
     return undefined;
@@ -35,10 +37,10 @@ export function readCached(agent: string, file: string, env: Environment): strin
 
 /** Write errors are ignored. */
 export function writeCached(agent: string, file: string, metadata: string, env: Environment): void {
-  const path = pathFor(agent, env);
-  if (path === undefined) return;
   try {
-    const { mtimeMs, size } = statSync(file);
+    const path = pathFor(agent, env);
+    const { mtimeMs, size } = clusterNode.stat(file) ?? {};
+    if (path === undefined || mtimeMs === undefined || size === undefined) return;
     mkdirSync(join(path, '..'), { recursive: true });
     const entry: CacheEntry = { file, modified: mtimeMs, size, metadata };
     writeFileSync(`${path}.${process.pid}`, JSON.stringify(entry), { mode: 0o600 });

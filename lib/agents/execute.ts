@@ -214,7 +214,7 @@ const SIGNALS: Readonly<Partial<Record<NodeJS.Signals, string>>> = {
 };
 
 /** The last exit reason in an OCF agent's stderr. */
-function parseExitReason(stderr = ''): string | undefined {
+export function parseExitReason(stderr = ''): string | undefined {
   const at = stderr.lastIndexOf(EXIT_REASON_PREFIX);
   const reason = at < 0 ? '' : (stderr.slice(at + EXIT_REASON_PREFIX.length).split('\n')[0] ?? '');
   return reason === '' ? undefined : reason;

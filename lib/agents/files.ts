@@ -1,5 +1,4 @@
-import { listDirectory } from '../os/fs/read.js';
+import { nodeEntries } from '../os/node-files.js';
 
 /** Sorted, without hidden files. */
-export const entries = (directory: string): string[] =>
-  listDirectory(directory).filter((name) => !name.startsWith('.'));
+export const entries = (directory: string): string[] => nodeEntries(directory).filter((name) => !name.startsWith('.'));

@@ -1,9 +1,9 @@
 import { join, resolve } from 'node:path';
 import { type AgentName, agentName } from '../../cib/view/agent.js';
 import type { Environment } from '../os/environment.js';
-import { isDirectory, isFile, isProgram } from '../os/fs/kinds.js';
+import { isNodeDirectory, isNodeFile, isNodeProgram } from '../os/node-files.js';
 import { entries } from './files.js';
-import { pluginFile, pluginNames } from './plugins.js';
+import { pluginDirectories, pluginFile, pluginNames } from './plugins.js';
 import { snapshotAgents, snapshotNames } from './snapshot.js';
 
 const INIT_DIRECTORY = '/etc/init.d';
@@ -43,7 +43,7 @@ export const ocfDirectory = (env: Environment): string => join(env['OCF_ROOT'] |
 export function providers(env: Environment): string[] {
   const saved = snapshotNames(env, 'ocf:');
   if (saved) return [...new Set(saved.map((name) => name.replace(/:.*/, '')))];
-  return entries(ocfDirectory(env)).filter((name) => isDirectory(join(ocfDirectory(env), name)));
+  return entries(ocfDirectory(env)).filter((name) => isNodeDirectory(join(ocfDirectory(env), name)));
 }
 
 export const installedAgents = (env: Environment): AgentName[] =>
@@ -97,18 +97,24 @@ function fenceDirectories(env: Environment): string[] {
   return [...(own ? [own] : []), FENCE_DIRECTORY];
 }
 
+/** The directories of all agents but units: those that hold agents, and those whose subdirectories do. */
+export const agentDirectories = (env: Environment): { flat: string[]; nested: string[] } => ({
+  flat: [INIT_DIRECTORY, ...fenceDirectories(env)],
+  nested: [ocfDirectory(env), ...pluginDirectories(env)],
+});
+
 /** The path of an installed agent. Always undefined for a systemd unit. */
 export function agentFile(agent: AgentName, env: Environment): string | undefined {
   if (snapshotAgents(env)) return undefined;
   const { standard, provider, type } = agent;
-  if ((standard === 'lsb' || standard === 'service') && type.startsWith('/')) return [type].find(isProgram);
+  if ((standard === 'lsb' || standard === 'service') && type.startsWith('/')) return [type].find(isNodeProgram);
   const path = standard === 'stonith' ? type.replace(/^external\//, '') : type;
   if (path === '' || path.startsWith('.') || /[\0/]/.test(path + (provider ?? ''))) return undefined;
   // Other programs in /usr/sbin must never be run for their metadata.
   if (standard === 'stonith' && !type.startsWith('fence_')) return pluginFile(type, env);
   return directoriesOf(agent, env)
     .map((directory) => join(directory, type))
-    .find(isFile);
+    .find(isNodeFile);
 }
 
 export const initScript = (type: string): string => resolve(INIT_DIRECTORY, type);
@@ -130,18 +136,18 @@ export function unitFile(name: string, directories: readonly string[] = UNIT_DIR
   if (name.includes('/')) return undefined;
   return unitFileNames(name)
     .flatMap((each) => directories.map((directory) => join(directory, each)))
-    .find(isFile);
+    .find(isNodeFile);
 }
 
 function fenceAgents(env: Environment): string[] {
   const agentsIn = (directory: string): string[] =>
-    entries(directory).filter((name) => name.startsWith('fence_') && isFile(join(directory, name)));
+    entries(directory).filter((name) => name.startsWith('fence_') && isNodeFile(join(directory, name)));
   return [...new Set(fenceDirectories(env).flatMap(agentsIn))];
 }
 
 /** The units that can be resources, except templates. Services are listed without their suffix. */
 function units(): string[] {
-  if (!isDirectory(SYSTEMD_RUNTIME_DIRECTORY)) return [];
+  if (!isNodeDirectory(SYSTEMD_RUNTIME_DIRECTORY)) return [];
   const found = new Set<string>();
   for (const name of unitFiles()) {
     const [, base = '', kind] = UNIT.exec(name) ?? [];
@@ -150,4 +156,5 @@ function units(): string[] {
   return [...found].sort();
 }
 
-const programs = (directory: string): string[] => entries(directory).filter((name) => isProgram(join(directory, name)));
+const programs = (directory: string): string[] =>
+  entries(directory).filter((name) => isNodeProgram(join(directory, name)));

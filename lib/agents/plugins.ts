@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { escapeText } from '../../cib/xml/serialize.js';
 import type { Environment } from '../os/environment.js';
-import { isFile, isProgram } from '../os/fs/kinds.js';
+import { isNodeFile, isNodeProgram } from '../os/node-files.js';
 import { entries } from './files.js';
 
 /**
@@ -16,7 +16,7 @@ const LIBRARIES = 'stonith2';
 const LOADERS = new Set(['external', 'rhcs']);
 
 /** The plugin directories. A lab has its own. */
-const directories = (env: Environment): readonly string[] => {
+export const pluginDirectories = (env: Environment): readonly string[] => {
   const own = env['METRONOME_STONITH_PLUGINS'];
   return own ? [own] : DIRECTORIES;
 };
@@ -24,9 +24,9 @@ const directories = (env: Environment): readonly string[] => {
 /** Names of the plugins of this host, in no particular order. */
 export function pluginNames(env: Environment): string[] {
   const found = new Set<string>();
-  for (const directory of directories(env)) {
+  for (const directory of pluginDirectories(env)) {
     for (const name of entries(join(directory, PROGRAMS))) {
-      if (isProgram(join(directory, PROGRAMS, name))) found.add(`${PROGRAMS}/${name}`);
+      if (isNodeProgram(join(directory, PROGRAMS, name))) found.add(`${PROGRAMS}/${name}`);
     }
     for (const file of entries(join(directory, LIBRARIES))) {
       const name = file.endsWith('.so') ? file.slice(0, -'.so'.length) : '';
@@ -41,25 +41,25 @@ export function pluginFile(name: string, env: Environment): string | undefined {
   const [, program] = /^external\/([^/.][^/]*)$/.exec(name) ?? [];
   const path = program === undefined ? join(LIBRARIES, `${name}.so`) : join(PROGRAMS, program);
   if ((program === undefined && (name.includes('/') || LOADERS.has(name))) || name.includes('\0')) return undefined;
-  return directories(env)
+  return pluginDirectories(env)
     .map((directory) => join(directory, path))
-    .find(isFile);
+    .find(isNodeFile);
 }
 
 /**
  * Runs a program, and returns its output.
  * @throws CibError if it fails
  */
-type Run = (file: string, args: readonly string[], env: Environment) => Promise<string>;
+type Run = (file: string, args: readonly string[]) => Promise<string>;
 
 /**
  * A plugin's metadata, in the format of agents.
  * @throws CibError from `run`
  */
-export async function pluginMetadata(name: string, file: string, env: Environment, run: Run): Promise<string> {
-  if (!name.startsWith(`${PROGRAMS}/`)) return run('stonith', ['-t', name, '-m'], env);
-  const parameters = (await run(file, ['getinfo-xml'], env)).trim();
-  const info = async (query: string) => (await run(file, [query], env).catch(() => '')).trim();
+export async function pluginMetadata(name: string, file: string, run: Run): Promise<string> {
+  if (!name.startsWith(`${PROGRAMS}/`)) return run('stonith', ['-t', name, '-m']);
+  const parameters = (await run(file, ['getinfo-xml'])).trim();
+  const info = async (query: string) => (await run(file, [query]).catch(() => '')).trim();
   const short = await info('getinfo-devid');
   const long = await info('getinfo-devdescr');
   return `<?xml version="1.0"?>

@@ -1,12 +1,13 @@
-import { statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { CibError, ignoreCibError } from '../../cib/result/error.js';
 import { type AgentName, agentText } from '../../cib/view/agent.js';
+import { clusterNode } from '../os/cluster-node.js';
 import type { Environment } from '../os/environment.js';
 import { requireAddonOfLibrary } from '../os/executable.js';
 import { isLabCopy } from '../os/lab.js';
-import { endText, startProgram } from '../os/processes/program.js';
+import { runOnNode } from '../os/processes/node-program.js';
+import { endText, type ProgramEnd } from '../os/processes/program.js';
 import { systemClock } from '../os/time/clock.js';
 import { readCached, writeCached } from './cache.js';
 import { agentFile, ocfDirectory, unitFile } from './list.js';
@@ -39,6 +40,7 @@ export async function readAgent(
   env: Environment,
   timeout = AGENT_TIMEOUT_MS,
 ): Promise<AgentMetadata> {
+  if (agent.type.startsWith('/')) await clusterNode.load(agent.type);
   const saved = snapshotAgents(env);
   const key = `${saved ? env['CIB_file'] : revisionOf(agent, env)} ${agentText(agent)} ${timeout}`;
   const known = metadataCache.get(key);
@@ -48,7 +50,8 @@ export async function readAgent(
   try {
     return await entry.metadata;
   } catch (error) {
-    entry.expiresAt = systemClock.monotonic() + FAILURE_LIFETIME_MS;
+    const isDisconnected = error instanceof CibError && error.code === 'ENOTCONN';
+    entry.expiresAt = isDisconnected ? 0 : systemClock.monotonic() + FAILURE_LIFETIME_MS;
     throw error;
   }
 }
@@ -87,7 +90,7 @@ export async function declaresAction(agent: AgentName, env: Environment, action:
 /** Changes when the agent is installed, upgraded or removed, which pcsd and an interactive shell must notice. */
 function revisionOf(agent: AgentName, env: Environment): string {
   const file = agentFile(agent, env) ?? (mayBeUnit(agent) ? unitFile(agent.type) : undefined);
-  const stat = file === undefined ? undefined : statSync(file, { throwIfNoEntry: false });
+  const stat = file === undefined ? undefined : clusterNode.stat(file);
   return stat ? `${file} ${stat.ctimeMs} ${stat.size}` : 'missing';
 }
 
@@ -113,7 +116,7 @@ export async function readMetadata(
   }
   const file = agentFile(agent, env);
   if (file === undefined) {
-    const unit = mayBeUnit(agent) ? unitMetadata(agent.type) : undefined;
+    const unit = mayBeUnit(agent) ? await unitMetadata(agent.type) : undefined;
     if (unit === undefined) throw new CibError('ENOENT', `${name}: no such agent`);
     return unit;
   }
@@ -124,34 +127,31 @@ export async function readMetadata(
   const fencing = agent.standard === 'stonith';
   const isPlugin = fencing && !agent.type.startsWith('fence_');
   // Some agents use the resource id in their metadata.
-  const agentEnv = { ...env, OCF_ROOT: dirname(ocfDirectory(env)), OCF_RESOURCE_INSTANCE: agent.type };
+  const variables = { OCF_ROOT: dirname(ocfDirectory(env)), OCF_RESOURCE_INSTANCE: agent.type };
+  const run: Run = (program, args, input) => runOnNode(program, args, { env, timeout, input }, variables);
   const output = isPlugin
-    ? await pluginMetadata(agent.type, file, agentEnv, outputOf.bind(undefined, timeout))
-    : await (fencing ? readFenceMetadata(file, agentEnv, timeout) : outputOf(timeout, file, ['meta-data'], agentEnv));
+    ? await pluginMetadata(agent.type, file, (program, args) => outputOf(run, program, args))
+    : await (fencing ? readFenceMetadata(run, file) : outputOf(run, file, ['meta-data']));
   const metadata = fencing && !isPlugin ? adjustFenceMetadata(output) : output;
   writeCached(name, file, metadata, env);
   return metadata;
 }
 
-async function outputOf(
-  timeout: number,
-  file: string,
-  args: readonly string[],
-  env: Environment,
-  input?: string,
-): Promise<string> {
-  const end = await startProgram(file, args, { env, timeout, input, stdout: 'data' }).ended;
+type Run = (file: string, args: readonly string[], input?: string) => Promise<ProgramEnd>;
+
+async function outputOf(run: Run, file: string, args: readonly string[], input?: string): Promise<string> {
+  const end = await run(file, args, input);
   if (end.kind === 'exited' && end.status === 0) return end.stdout;
   throw new CibError('EIO', `${[file, ...args].join(' ')} failed: ${endText(end)}`);
 }
 
 /** Passes the action on standard input, like Pacemaker. Some agents only support `-o`. */
-async function readFenceMetadata(file: string, env: Environment, timeout: number): Promise<string> {
+async function readFenceMetadata(run: Run, file: string): Promise<string> {
   const input = 'action=metadata\n';
-  const end = await startProgram(file, [], { env, timeout, input, stdout: 'data' }).ended;
+  const end = await run(file, [], input);
   if (end.kind !== 'exited') throw new CibError('EIO', `${file} failed: ${endText(end)}`);
   if (end.status === 0 && end.stdout.includes('<resource-agent')) return end.stdout;
-  return outputOf(timeout, file, ['-o', 'metadata'], env, input);
+  return outputOf(run, file, ['-o', 'metadata'], input);
 }
 
 /** The fencer supplies these parameters, so they are never required. */

@@ -1,6 +1,7 @@
-/** Runs an agent on this host without the executor, but with its environment, secrets and timeout. */
+/** Runs an agent on the cluster's node without the executor, but with its environment, secrets and timeout. */
 
 import type { AgentReference } from '../clients/executor/executor.js';
+import { clusterNode } from '../os/cluster-node.js';
 import type { Environment } from '../os/environment.js';
 import { maskedRun } from './action-secrets.js';
 import { resourceEnvironment } from './environment.js';
@@ -14,6 +15,7 @@ export interface AgentCall extends Operation {
 
 /** @param variables override those of the executor */
 export async function runAgent(call: AgentCall, env: Environment, variables: Environment = {}): Promise<Execution> {
+  if (clusterNode.remote) return (await import('./shell-run.js')).runOnRemoteNode(call, env);
   const parameters = new Map(call.parameters);
   const execution =
     revealSecrets(parameters, call.action, storedValues(parameters, call.instance, env)) ??

@@ -1,10 +1,10 @@
 /** A node's secrets in Pacemaker's layout: a directory per resource, with a value and an MD5 file per parameter. */
-import { accessSync } from 'node:fs';
 import { lstat, mkdir, readdir, readFile, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { md5 } from '../../cib/digest/md5.js';
 import type { StoredSecret } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
+import { clusterNode } from '../os/cluster-node.js';
 import type { Environment } from '../os/environment.js';
 import { replaceFile, systemFiles } from '../os/fs/files.js';
 import { readIfReadable } from '../os/fs/read.js';
@@ -68,10 +68,9 @@ export class SecretFiles {
   /** @returns undefined if the caller cannot look */
   has(resource: string, name: string): boolean | undefined {
     try {
-      accessSync(join(this.directory, resource, name));
-      return true;
-    } catch (error) {
-      return (error as NodeJS.ErrnoException).code === 'ENOENT' ? false : undefined;
+      return clusterNode.stat(join(this.directory, resource, name)) !== undefined;
+    } catch {
+      return undefined;
     }
   }
 

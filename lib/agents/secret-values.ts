@@ -1,12 +1,12 @@
 /** Reads the values of `cibsecret` for a mask. It is separate from their store, which crm does not load at start-up. */
+
 import { join } from 'node:path';
 import { MIN_DISTINCT_LENGTH, type Secret } from '../../cib/options/secret-text.js';
 import { SECRET } from '../../cib/options/secrets.js';
-import { tryOrUndefined } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { Environment } from '../os/environment.js';
-import { readIfReadable } from '../os/fs/read.js';
 import { nodeFile } from '../os/lab.js';
+import { nodeText } from '../os/node-files.js';
 
 export const SECRETS_DIRECTORY = '/var/lib/pacemaker/lrm/secrets';
 
@@ -16,7 +16,7 @@ export const secretsDirectory = (env: Environment): string =>
 
 /** Empty if it cannot be read. */
 export const secretValue = (resource: string, parameter: string, env: Environment): string =>
-  tryOrUndefined(() => readIfReadable(join(secretsDirectory(env), resource, parameter)))?.trimEnd() ?? '';
+  nodeText(join(secretsDirectory(env), resource, parameter))?.trimEnd() ?? '';
 
 /** The values for the placeholders in a part of a CIB, except short ones: a mask on every `1` would reveal that value. */
 export const secretValues = (root: Element, env: Environment): Secret[] =>

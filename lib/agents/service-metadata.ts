@@ -1,14 +1,15 @@
 import { escapeText } from '../../cib/xml/serialize.js';
-import { readIfReadable } from '../os/fs/read.js';
+import { clusterNode } from '../os/cluster-node.js';
+import { nodeText } from '../os/node-files.js';
 import { unitFile } from './list.js';
 
 /** Generates metadata for systemd units and init scripts, in Pacemaker's format. */
 
-export function unitMetadata(name: string): string | undefined {
+export async function unitMetadata(name: string): Promise<string | undefined> {
   const file = unitFile(name);
   if (file === undefined) return undefined;
-  const description =
-    /^Description=(.*)$/m.exec(readIfReadable(file) ?? '')?.[1]?.trim() ?? `Systemd unit file for ${name}`;
+  await clusterNode.load(file);
+  const description = /^Description=(.*)$/m.exec(nodeText(file) ?? '')?.[1]?.trim() ?? `Systemd unit file for ${name}`;
   return document(name, {
     long: `\n    ${escapeText(description)}\n  `,
     short: `systemd unit file for ${name}`,
@@ -34,8 +35,9 @@ const HEADERS = [
 ];
 
 /** @param file an init script with the header of the Linux Standard Base */
-export function scriptMetadata(name: string, file: string): string {
-  const header = /^### BEGIN INIT INFO\n([\s\S]*?)^### END INIT INFO/m.exec(readIfReadable(file) ?? '')?.[1] ?? '';
+export async function scriptMetadata(name: string, file: string): Promise<string> {
+  await clusterNode.load(file);
+  const header = /^### BEGIN INIT INFO\n([\s\S]*?)^### END INIT INFO/m.exec(nodeText(file) ?? '')?.[1] ?? '';
   const value = (key: string) => new RegExp(`^# ${key}:(.*(?:\n#(?:  |\t).*)*)`, 'm').exec(header)?.[1];
   const line = (key: string) => value(key)?.split('\n')[0];
   const special = HEADERS.map((key) => `    <${key}>${escapeText(line(key) ?? '')}</${key}>\n`).join('');

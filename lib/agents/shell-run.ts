@@ -6,11 +6,12 @@
 import { join } from 'node:path';
 import { SECRET, SECRETS_FAILURE } from '../../cib/options/secrets.js';
 import type { Environment } from '../os/environment.js';
+import { runToStatus } from '../os/processes/node-program.js';
 import { shellLine } from '../os/processes/shell-line.js';
 import { commandDirectory } from '../os/processes/subdaemon.js';
 import { maskedRun } from './action-secrets.js';
 import { agentLimits, daemonEnvironment } from './environment.js';
-import { type Execution, initAction, lsbExit, ocfExit, ocfVariables, TIMED_OUT } from './execute.js';
+import { type Execution, initAction, lsbExit, ocfExit, ocfVariables, parseExitReason, TIMED_OUT } from './execute.js';
 import { FENCER_PARAMETERS, fenceProgram } from './fence.js';
 import { initScript, ocfDirectory, unitName } from './list.js';
 import type { AgentCall } from './run.js';
@@ -41,6 +42,13 @@ export async function runThroughShell(call: AgentCall, env: Environment, run: Ru
   if (TIMEOUT_STATUSES.includes(status)) return { ...TIMED_OUT, ...output };
   const isInit = standard === 'lsb' || (standard === 'systemd' && status === UNIT_INACTIVE);
   return { status: 'done', exit: isInit ? lsbExit(action, status) : ocfExit(status), ...output };
+}
+
+/** As `runAgent` does on the host of `crm --host`, except that all output counts as one stream. */
+export async function runOnRemoteNode(call: AgentCall, env: Environment): Promise<Execution> {
+  const execution = await runThroughShell(call, env, runToStatus);
+  const { stdout = '' } = execution;
+  return { reason: parseExitReason(stdout), ...execution, ...(!call.mergesOutput && { stdout: '', stderr: stdout }) };
 }
 
 const quote = (text: string): string => shellLine([text]);

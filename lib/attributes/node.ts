@@ -7,6 +7,7 @@ import type { CibClient } from '../clients/cib/client.js';
 import { findElements } from '../clients/cib/find.js';
 import type { Context } from '../command/context.js';
 import { controllerNodeName } from '../command/daemons.js';
+import { requireLocalNode } from './local-node.js';
 
 export interface NodeId {
   readonly id: string;
@@ -35,6 +36,7 @@ export function resolveNodeArgument(
 export async function targetNode(name: string | undefined, context: Context): Promise<string> {
   const resolved = resolveNodeArgument(name, context.env);
   if (resolved !== undefined) return resolved;
+  requireLocalNode();
   const client = await context.cib().catch(ignoreCibError);
   return (client?.backend === 'live' ? await controllerNodeName(context) : undefined) ?? hostname();
 }

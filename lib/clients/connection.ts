@@ -2,12 +2,12 @@ import { CibError } from '../../cib/result/error.js';
 import { encodeData, encodeFrame, FRAME, FrameError, FrameReader } from '../ipc/frame.js';
 import { FrameGatherer } from '../ipc/gather.js';
 import { helloId } from '../ipc/handshake.js';
-import { type DaemonName, type LocationEnvironment, socketPaths } from '../ipc/location.js';
+import type { DaemonName, LocationEnvironment } from '../ipc/location.js';
 import { readError } from '../ipc/message.js';
 import { tryParseJson } from '../os/json.js';
+import type { Stream } from '../os/net/stream.js';
 import { nextSerial } from '../os/serial.js';
-import type { Stream } from './daemon-stream.js';
-import { connectToDaemon } from './listener.js';
+import { connectOnNode } from './listener.js';
 import { awaitReply } from './reply.js';
 import { standIns } from './stand-ins.js';
 
@@ -42,7 +42,7 @@ interface PendingRequest {
 export async function connectDaemon(name: DaemonName, env: LocationEnvironment, program: string): Promise<Connection> {
   const standIn = standIns.find?.();
   if (standIn) return standIn.connect(name, program);
-  const { stream } = await connectToDaemon(socketPaths(name, env));
+  const { stream } = await connectOnNode(name, env);
   return connectionOver(stream, program);
 }
 

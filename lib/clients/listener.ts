@@ -1,8 +1,15 @@
 import { lstatSync, realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { CibError } from '../../cib/result/error.js';
+import { type DaemonName, type LocationEnvironment, socketPaths } from '../ipc/location.js';
 import { daemonAccount } from '../os/accounts.js';
-import { connectTo, type Stream } from './daemon-stream.js';
+import { clusterNode } from '../os/cluster-node.js';
+import type { Stream } from '../os/net/stream.js';
+import { connectTo } from './daemon-stream.js';
+
+/** Connects to a daemon of the cluster's node, as `connectToDaemon` does there. */
+export const connectOnNode = (name: DaemonName, env: LocationEnvironment): Promise<{ stream: Stream; path: string }> =>
+  clusterNode.remote?.connect(name) ?? connectToDaemon(socketPaths(name, env));
 
 /**
  * Connects to the first socket on which a daemon of root, hacluster or this user listens. Other users' sockets are

@@ -7,8 +7,8 @@ import type { ClientEnvironment } from '../clients/cib/client.js';
 import { queryCib } from '../clients/cib/find.js';
 import type { Fencer } from '../clients/fencer/fencer.js';
 import { withClient } from '../clients/with-client.js';
+import { clusterNode } from '../os/cluster-node.js';
 import type { Environment } from '../os/environment.js';
-import { systemClock } from '../os/time/clock.js';
 import { refuseWithCopy } from './live-notice.js';
 import { overridesIn } from './override.js';
 import { unknownIdText } from './suggest.js';
@@ -29,7 +29,7 @@ async function liveRecord(
   const { withTimeLimit } = await import('../clients/abort.js');
   const read = async () => {
     const cib = await withClient(openLive(env, program, { command: program }), queryCib);
-    const cluster = unpack(cib, { now: systemClock.now(), noCounts: true });
+    const cluster = unpack(cib, { now: clusterNode.now(), noCounts: true });
     return { cluster, nodes: cluster.nodes };
   };
   return withTimeLimit(READ_TIMEOUT_MS, read).catch((error: unknown) =>

@@ -14,6 +14,7 @@ import type { CibClient } from '../clients/cib/client.js';
 import { controllerNodeName, type Daemons } from '../command/daemons.js';
 import { scheduleConfigured, withStatus } from '../editing/impact.js';
 import { type Edits, writeOver } from '../editing/workspace.js';
+import { clusterNode } from '../os/cluster-node.js';
 import type { Environment } from '../os/environment.js';
 import { isLab } from '../os/lab.js';
 import { actionAttributes } from '../scheduler/graph/attributes.js';
@@ -27,7 +28,7 @@ interface Host {
 /** @throws CibError `EINVAL` if an agent rejects its configuration */
 export async function probeNewPrimitives(client: CibClient, { base, cib }: Edits, host: Host): Promise<void> {
   // Without root, agents would fail on files that the cluster can read.
-  if (process.getuid?.() !== 0 && !isLab(host.env)) return;
+  if (!clusterNode.isRoot() && !isLab(host.env)) return;
   const added = new Set(configuredPrimitives(cib).map(({ id }) => id));
   for (const { id } of configuredPrimitives(base)) added.delete(id);
   if (added.size === 0) return;

@@ -4,7 +4,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { ignoreCibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import type { CibClient } from '../clients/cib/client.js';
-import { openAdministration } from '../clients/membership/open.js';
+import { openVoteReader } from '../clients/membership/open.js';
 import { withClient } from '../clients/with-client.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import type { Environment } from '../os/environment.js';
@@ -28,7 +28,7 @@ export async function votesOf(
 ): Promise<QuorumVotes | undefined> {
   const saved = savedVotes(cluster.cib);
   if (saved || context.env['CIB_file']) return saved;
-  return withClient(openAdministration(context.env, 'crm'), async (engine) => {
+  return withClient(openVoteReader(context.env, 'crm'), async (engine) => {
     // A shadow copy may have been imported from another cluster.
     const members = membersOf(cluster);
     const isSameCluster = (await engine.quorum()).members.every((id) => members.some((node) => Number(node.id) === id));

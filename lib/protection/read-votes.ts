@@ -4,7 +4,7 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { snapshotIn } from '../../cib/document/snapshot.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Administration, Votes } from '../clients/membership/administration.js';
+import type { Administration, VoteReader } from '../clients/membership/administration.js';
 import { deviceAlgorithmOf, QUORUM_VOTES, type QuorumVotes, tieBreakersOf } from '../corosync/votes.js';
 import { tryParseJson } from '../os/json.js';
 import { fits } from '../shape/check.js';
@@ -25,7 +25,10 @@ export function savedVotes(cib: Element): QuorumVotes | undefined {
  * Reads the current votes. Ignores the engine's quorate flag, which can be stale from a reload until the next
  * membership change.
  */
-export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Promise<QuorumVotes | undefined> {
+export async function quorumVotes(
+  engine: Omit<VoteReader, 'close'>,
+  nodes: readonly Member[],
+): Promise<QuorumVotes | undefined> {
   const own = await engine.votes(engine.self);
   if (!own) return undefined;
   const { members } = await engine.quorum();
@@ -35,7 +38,7 @@ export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Pro
   const tieBreakers = own.flags.includes('AutoTieBreaker')
     ? tieBreakersOf(await option('auto_tie_breaker_node'), numbered)
     : undefined;
-  const views = new Map<number, Votes | undefined>();
+  const views = new Map<number, typeof own | undefined>();
   for (const id of members) views.set(id, await engine.votes(id));
   // A member's total includes the device only if the device votes for that member.
   const best = Math.max(own.total, ...[...views.values()].map((view) => view?.total ?? 0));

@@ -1,10 +1,11 @@
 /** The later times at which the time rules on some services have another result than now. */
+
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { outermost } from '../../cib/cluster/model/relations.js';
 import { evaluateDate } from '../../cib/rules/date.js';
 import { passes } from '../../cib/rules/status.js';
 import { epochSeconds } from '../../cib/time/arithmetic.js';
-import { localFromEpoch } from '../../cib/time/local.js';
+import { localFromEpoch, localOffset } from '../../cib/time/local.js';
 import { sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 
@@ -50,6 +51,6 @@ function* samples(specs: readonly Element[], start: number, end: number): Iterab
   const step = fields.includes('minutes') ? 60 : fields.includes('hours') ? 3600 : DAY_SECONDS;
   const span = fields.every((name) => WEEKLY_FIELDS.includes(name)) ? 8 * DAY_SECONDS : MAX_SAMPLES * step;
   const last = specs.length === 0 ? start : Math.min(end - 1, start + span);
-  const wallClock = (time: number): number => time - 60 * new Date(1000 * time).getTimezoneOffset();
+  const wallClock = (time: number): number => time + localOffset(time);
   for (let time = start; time <= last; time += step - (wallClock(time) % step)) yield time;
 }

@@ -1,7 +1,6 @@
-import { existsSync } from 'node:fs';
 import { providers, standards, types } from '../../lib/agents/list.js';
 import type { Environment } from '../../lib/os/environment.js';
-import { listDirectory } from '../../lib/os/fs/read.js';
+import { nodeEntries, nodeHas } from '../../lib/os/node-files.js';
 import { pickProvider } from '../agents/names.js';
 
 const directory = (env: Environment): string => `${env['OCF_ROOT'] ?? '/usr/lib/ocf'}/resource.d`;
@@ -9,7 +8,7 @@ const directory = (env: Environment): string => `${env['OCF_ROOT'] ?? '/usr/lib/
 /** The default provider for an agent type: heartbeat, pacemaker, then any that has it; heartbeat if none does. */
 export function providerOf(type: string, env: Environment): string {
   if (!/^[\w.-]+$/.test(type)) return 'heartbeat';
-  const found = listDirectory(directory(env)).filter((name) => existsSync(`${directory(env)}/${name}/${type}`));
+  const found = nodeEntries(directory(env)).filter((name) => nodeHas(`${directory(env)}/${name}/${type}`));
   return pickProvider(found);
 }
 

@@ -1,6 +1,6 @@
 import { ignoreCibError } from '../../cib/result/error.js';
 import type { OptionTable } from '../../lib/os/arguments/option.js';
-import type { Args } from '../../lib/os/arguments/parse.js';
+import { type Args, UsageError } from '../../lib/os/arguments/parse.js';
 import { positionOf } from '../../lib/os/arguments/position.js';
 import type { Environment } from '../../lib/os/environment.js';
 import { writeAll } from '../../lib/os/stdio.js';
@@ -10,6 +10,7 @@ import { ROOT } from '../levels/root/root.js';
 import { FORMATS, OPTIONS } from '../options.js';
 import { valuesOf } from '../preferences/preference.js';
 import { PREFERENCES } from '../preferences/table.js';
+import { takeDestination } from '../remote/destination.js';
 import { Session } from '../session.js';
 import { complete } from './complete.js';
 import { fileOffer, NO_OFFER, type Offer, optionOffer, reply, typedLine } from './outer-shell.js';
@@ -29,11 +30,27 @@ export async function crmOffer(line: string, inherited: Environment, now: () => 
   if (position.kind === 'option') return optionOffer(table, word);
   const { args } = position;
   if (position.kind === 'argument')
-    return commandOffer(quoted.slice(-args.positional.length).join(' '), args, env, now);
+    return onNode(args, env, (own) => commandOffer(quoted.slice(-args.positional.length).join(' '), args, own, now));
   const { name, partial } = position;
   if (name === 'opt') return { candidates: settingsFor(partial), partial };
   const { valuesFor } = await import('./values.js');
-  return { candidates: await valuesFor(table[name] ?? {}, { partial, args, env }), partial };
+  const offer = async (own: Environment) => ({
+    candidates: await valuesFor(table[name] ?? {}, { partial, args, env: own }),
+    partial,
+  });
+  return name === 'cib' ? onNode(args, env, offer) : offer(env);
+}
+
+/** With `--host`, this takes a login that asks nothing. If that fails, the workstation's cluster is not offered. */
+async function onNode(args: Args, given: Environment, offer: (env: Environment) => Promise<Offer>): Promise<Offer> {
+  const env = { ...given };
+  try {
+    const destination = takeDestination(args.value('host'), args.has('sudo'), env);
+    const host = destination && (await (await import('../remote/start.js')).useHost(destination, env, 'background'));
+    return await offer(env).finally(() => host?.close());
+  } catch (error) {
+    return error instanceof UsageError ? NO_OFFER : (ignoreCibError(error) ?? NO_OFFER);
+  }
 }
 
 /** The values of `-o`. */

@@ -56,7 +56,7 @@ export function typedLine(line: string, env: Environment): TypedLine {
   const all = [...finished, current].map((word) => expanded(word ? line.slice(word.start, word.end) : '', env));
   const assignments = all
     .slice(0, Math.max(0, program))
-    .map((text) => /^(CIB_(?:file|shadow\w*))=(.*)/s.exec(unquoted(text)));
+    .map((text) => /^(CIB_(?:file|shadow\w*)|CRM_HOST)=(.*)/s.exec(unquoted(text)));
   const quoted = all.slice(program + 1);
   const texts = quoted.map(unquoted);
   const previous = quoted.at(-2) ?? '';

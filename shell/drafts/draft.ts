@@ -8,6 +8,7 @@ import { parseXml } from '../../cib/xml/parse.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import { type Claim, checkedClaims } from '../../lib/editing/journal.js';
 import type { Workspace } from '../../lib/editing/workspace.js';
+import { clusterNode } from '../../lib/os/cluster-node.js';
 import { readIfReadable } from '../../lib/os/fs/read.js';
 import { writeDurably } from '../../lib/os/fs/write.js';
 import { checkStoreFormat, STORE_FORMAT } from '../../lib/os/versions.js';
@@ -29,7 +30,8 @@ export interface Draft {
 export function stateFile(directory: string, key: string, env: Environment): string | undefined {
   const state = env['XDG_STATE_HOME'] || (env['HOME'] && `${env['HOME']}/.local/state`);
   const name = createHash('sha256').update(key).digest('hex').slice(0, 16);
-  return state ? `${state}/crm/${directory}/${name}.json` : undefined;
+  const base = clusterNode.remote?.directory ?? (state && `${state}/crm`);
+  return base ? `${base}/${directory}/${name}.json` : undefined;
 }
 
 /**

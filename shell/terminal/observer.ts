@@ -14,6 +14,7 @@ import { isFromDaemon } from '../../lib/clients/cib/touches.js';
 import { pendingTrial } from '../../lib/clients/cib/trial.js';
 import type { Fencer } from '../../lib/clients/fencer/fencer.js';
 import { failedRollbacks } from '../../lib/editing/journal.js';
+import { clusterNode } from '../../lib/os/cluster-node.js';
 import { ROLLBACK } from '../../lib/store/pending-confirmation.js';
 import { queryingCluster, queryingDaemons } from '../connection.js';
 import type { Session } from '../session.js';
@@ -58,7 +59,7 @@ export class Observer {
     private readonly session: Session,
     private readonly listener: Listener,
   ) {
-    this.counter = new OutageCounter(session.env, () => listener.changed());
+    this.counter = new OutageCounter(session, () => listener.changed());
   }
 
   get facts(): ClusterFacts {
@@ -108,9 +109,15 @@ export class Observer {
 
   private async read(): Promise<ClusterFacts> {
     const { now } = this.session;
+    const remote = clusterNode.remote && (await import('../remote/line.js'));
+    // A command must not continue on a new connection.
+    if (!this.client && this.isAtPrompt) await remote?.reconnectQuietly();
     // The daemons may be unreachable, or deny this user access.
     const client = this.client ?? (await this.connect().catch(ignoreCibError));
-    if (!client) return { isLost: this.wasConnected };
+    if (!client) {
+      const isUnreachable = remote?.isUnreachable() === true;
+      return { isLost: this.wasConnected || isUnreachable, isUnreachable };
+    }
     if (!this.fencer) void this.listenToFencer().catch(ignoreCibError);
     const [root, options, trial, failed] = await Promise.all([
       client.call({ operation: 'query', options: { noChildren: true } }).catch(ignoreCibError),

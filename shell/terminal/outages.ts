@@ -1,9 +1,10 @@
 /** Counts the services that are down or failed. Another process reads the cluster, so that no key waits for that. */
 
-import type { Environment } from '../../lib/os/environment.js';
+import { clusterNode } from '../../lib/os/cluster-node.js';
 import { startProgram } from '../../lib/os/processes/program.js';
 import { commandFor } from '../../lib/os/processes/subdaemon.js';
 import { COLUMNS } from '../../lib/status/rows/columns.js';
+import type { Session } from '../session.js';
 
 export interface Outages {
   readonly down: readonly string[];
@@ -43,7 +44,7 @@ export class OutageCounter {
   private isClosed = false;
 
   constructor(
-    private readonly env: Environment,
+    private readonly session: Session,
     private readonly changed: () => void,
   ) {}
 
@@ -74,15 +75,22 @@ export class OutageCounter {
     this.stop = () => clearTimeout(timer);
   }
 
+  /** A child would need a login of its own on the host of `--host`. */
+  private async readServices(): Promise<string> {
+    this.stop = undefined;
+    if (clusterNode.remote) return (await import('../remote/services.js')).readServices(this.session);
+    const [file, ...args] = commandFor('crm');
+    const env = { ...this.session.env, CIB_shadow: undefined };
+    const program = startProgram(file, [...args, 'get', 'services'], { env, timeout: TIMEOUT_MS, stdout: 'data' });
+    this.stop = () => program.kill();
+    return (await program.ended).stdout;
+  }
+
   private async count(): Promise<void> {
     this.isDue = this.isUrgent = false;
     this.isCounting = true;
     const begin = performance.now();
-    const [file, ...args] = commandFor('crm');
-    const env = { ...this.env, CIB_shadow: undefined };
-    const program = startProgram(file, [...args, 'get', 'services'], { env, timeout: TIMEOUT_MS, stdout: 'data' });
-    this.stop = () => program.kill();
-    this.outages = outagesInRows((await program.ended).stdout);
+    this.outages = outagesInRows(await this.readServices());
     this.isCounting = false;
     if (!this.isClosed) this.changed();
     this.countAfter(this.isUrgent ? 0 : Math.max(SETTLE_MS, PAUSE_FACTOR * (performance.now() - begin)));

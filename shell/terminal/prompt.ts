@@ -11,6 +11,8 @@ import type { Outages } from './outages.js';
 export interface ClusterFacts {
   /** The connection to the CIB daemon was lost. */
   readonly isLost?: boolean;
+  /** The connection to the host of `--host` was lost. */
+  readonly isUnreachable?: boolean;
   readonly lacksQuorum?: boolean;
   readonly isInMaintenance?: boolean;
   readonly outages?: Outages | undefined;
@@ -40,7 +42,7 @@ export function promptText(state: PromptState, columns: number, { state: { info,
     state.hasConflict && error('conflict'),
     trial && warn(`rollback in ${countdown(secondsLeft(trial.deadline, now))}`),
     state.failedRollbacks?.length && error('rollback failed'),
-    state.isLost && error('disconnected'),
+    state.isUnreachable ? error('unreachable') : state.isLost && error('disconnected'),
     state.lacksQuorum && error('no quorum'),
     outages?.down.length && error(`${outages.down.length} down`),
     outages?.failed.length && error(`${outages.failed.length} failed`),

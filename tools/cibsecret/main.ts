@@ -10,6 +10,7 @@ import type { Context } from '../../lib/command/context.js';
 import { helpText } from '../../lib/command/help.js';
 import { flag, value } from '../../lib/os/arguments/option.js';
 import { UsageError } from '../../lib/os/arguments/parse.js';
+import { clusterNode } from '../../lib/os/cluster-node.js';
 import { nodeDirectories } from '../../lib/os/fs/directories.js';
 import { systemFiles } from '../../lib/os/fs/files.js';
 import { isSecretSetName } from '../../lib/store/secret-sets.js';
@@ -112,6 +113,8 @@ async function openStore(
   const files = SecretFiles.of(context.env);
   if (cib?.backend === 'live' && !(await runsPacemaker(cib)))
     return clusterStore(cib, fileStore(files, undefined), options, (id) => cleanUpFailures(cib, context, id, note));
+  if (clusterNode.remote)
+    throw new CibError('ENOTSUP', "with --host, secrets need metronome's daemons: run cibsecret on the node");
   return fileStore(files, await whyUnchangeable(cib, context));
 }
 

@@ -1,6 +1,7 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { type LocationEnvironment, runDirectories } from '../../ipc/location.js';
+import { clusterNode } from '../../os/cluster-node.js';
 
 /**
  * The local CIB daemon's protocol compatibility with its peers. It is stored in a file, so that tools can still explain
@@ -13,11 +14,11 @@ export interface Compatibility {
   readonly problems: readonly string[];
 }
 
-const compatibilityFile = (env: LocationEnvironment): string => `${runDirectories(env)[0]}/compatibility.json`;
+export const compatibilityFile = (env: LocationEnvironment): string => `${runDirectories(env)[0]}/compatibility.json`;
 
 export function readCompatibility(env: LocationEnvironment): Compatibility {
   try {
-    return { problems: [], ...JSON.parse(readFileSync(compatibilityFile(env), 'utf8')) };
+    return { problems: [], ...JSON.parse(clusterNode.read(compatibilityFile(env)).toString()) };
   } catch {
     return { problems: [] };
   }

@@ -5,6 +5,7 @@ import { CibError } from '../../../cib/result/error.js';
 import type { SchemaFinding } from '../../../cib/schema/finding.js';
 import type { UpgradeStep } from '../../../cib/upgrade/step.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import type { Log } from './client.js';
 
 /**
@@ -17,11 +18,8 @@ export function fileEnvironment(now: number, steps: UpgradeStep[], log: Log | un
     validate: ({ root }) => validate(root, log, ({ path, message }) => `${path}: ${message}`),
     async access(cib, origin) {
       if (!needsAcl(origin.user)) return undefined;
-      const [{ accessOf }, { groupsOfUser }] = await Promise.all([
-        import('../../../cib/acl/access.js'),
-        import('../../os/accounts.js'),
-      ]);
-      const groups = origin.groups ?? groupsOfUser(origin.user);
+      const { accessOf } = await import('../../../cib/acl/access.js');
+      const groups = origin.groups ?? clusterNode.groupsOf(origin.user);
       return accessOf(cib, { ...origin, groups }, now, { trace: (source, text) => log?.('trace', source, text) });
     },
     async upgrade(root, schema) {

@@ -12,6 +12,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { assertWellFormed } from '../../../cib/xml/well-formed.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import { withLock } from '../../os/fs/lock.js';
 import { compressed, readText, STANDARD_INPUT } from '../../os/fs/text.js';
 import { writeDurably } from '../../os/fs/write.js';
@@ -106,7 +107,7 @@ export class FileClient implements CibClient {
     const { user, program } = this.options;
     const origin = user === undefined ? undefined : { client: program, user };
     const options = { ...request.options, noModificationTime: true };
-    const environment = fileEnvironment(Date.now(), upgrade, this.options.log);
+    const environment = fileEnvironment(clusterNode.now(), upgrade, this.options.log);
     return perform(this.loaded.cib, { ...request, options, origin }, environment);
   }
 
@@ -120,7 +121,7 @@ export class FileClient implements CibClient {
       if (this.backend === 'file') accessSync(location, constants.W_OK);
       if (basename(location) === CIB_FILE) {
         const { isClusterFile, writeClusterFile, writeCopy } = await import('./cluster-file.js');
-        if (isClusterFile(location)) writeClusterFile(location, cib.root, Date.now());
+        if (isClusterFile(location)) writeClusterFile(location, cib.root, clusterNode.now());
         else writeCopy(location, text);
       } else writeDurably(location, await compressed(text, location));
     } catch (error) {

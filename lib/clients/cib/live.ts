@@ -3,11 +3,10 @@ import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { encodeFrame, FRAME, type FrameKind, FrameReader } from '../../ipc/frame.js';
 import { helloId } from '../../ipc/handshake.js';
-import { socketPaths } from '../../ipc/location.js';
 import { readError } from '../../ipc/message.js';
+import type { Stream } from '../../os/net/stream.js';
 import { nextSerial } from '../../os/serial.js';
-import type { Stream } from '../daemon-stream.js';
-import { connectToDaemon } from '../listener.js';
+import { connectOnNode } from '../listener.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
 import { awaitReply } from '../reply.js';
 import { standIns } from '../stand-ins.js';
@@ -49,7 +48,7 @@ export async function openLive(env: ClientEnvironment, program: string, about: A
 async function openOurs(env: ClientEnvironment, program: string, about: About): Promise<LiveClient> {
   const standIn = standIns.find?.();
   if (standIn) return standIn.openCib(program, about.command);
-  const { stream, path } = await connectToDaemon(socketPaths('cib', env));
+  const { stream, path } = await connectOnNode('cib', env);
   const client = new Connection(stream, path, (env.OCF_RESOURCE_INSTANCE ?? env.DRBD_RESOURCE) !== undefined);
   client.sendHello(env, program, about);
   return client;

@@ -6,6 +6,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { checkXmlLimits } from '../../../cib/xml/limits.js';
 import { parseDocument } from '../../../cib/xml/parse.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import type { CibClient, Reply } from './client.js';
 import { fileEnvironment } from './file-environment.js';
 
@@ -23,7 +24,7 @@ export function memoryClient(text: string, program: string, user: string | undef
   const performOne = async (request: Request): Promise<Reply> => {
     const origin = user === undefined ? undefined : { client: program, user };
     const options = { ...request.options, noModificationTime: true };
-    const environment = fileEnvironment(Date.now(), [], undefined);
+    const environment = fileEnvironment(clusterNode.now(), [], undefined);
     const { output, version } = await perform(cib, { ...request, options, origin }, environment);
     return { output: output?.clone(), version };
   };

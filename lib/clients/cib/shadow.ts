@@ -4,14 +4,15 @@ import { basename, dirname, join } from 'node:path';
 import { isPrivileged } from '../../../cib/operations/request.js';
 import { CIB_DIRECTORY } from '../../../cib/store/disk.js';
 import { ownAccount } from '../../os/accounts.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import type { ClientEnvironment } from './client.js';
 
 /**
  * Path of the file that holds a shadow copy: `shadow.NAME` in `CIB_shadow_dir`, else in the
- * cluster's own directory for its superusers, else in `~/.cib`, which is made if missing.
+ * cluster's own directory for its superusers, else in `~/.cib`, which is made if missing. With `crm --host`, each cluster has its own.
  */
 export function shadowFile(name: string, env: ClientEnvironment): string {
-  return `${env.CIB_shadow_dir ?? defaultDirectory(env)}/shadow.${name}`;
+  return `${clusterNode.remote?.directory ?? env.CIB_shadow_dir ?? defaultDirectory(env)}/shadow.${name}`;
 }
 
 /** A hidden file that belongs to a shadow copy: `.base.NAME` for `shadow.NAME`. */

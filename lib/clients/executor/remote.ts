@@ -7,10 +7,10 @@ import { type DaemonName, type LocationEnvironment, socketPaths } from '../../ip
 import { secure } from '../../ipc/remote/secure-stream.js';
 import type { Environment } from '../../os/environment.js';
 import type { SocketConnection } from '../../os/net/socket-listener.js';
+import type { Stream } from '../../os/net/stream.js';
 import { withTimeout } from '../../os/time/timeout.js';
 import type { VersionRange } from '../../os/versions.js';
 import { type Connection, connectionOver } from '../connection.js';
-import type { Stream } from '../daemon-stream.js';
 import { connectToDaemon } from '../listener.js';
 import type { Executor } from './executor.js';
 import { executorOver, type RemoteEvent, type RemoteGreeting } from './live.js';

@@ -92,6 +92,12 @@ export interface Administration {
   close(): void;
 }
 
+/** The part of `Administration` that predictions need. */
+export interface VoteReader extends Pick<Administration, 'self' | 'get' | 'close'> {
+  quorum(): Promise<Pick<QuorumStatus, 'members'>>;
+  votes(node: number): Promise<Pick<Votes, 'votes' | 'highestExpected' | 'total' | 'flags'> | undefined>;
+}
+
 /** Space-separated IDs of the nodes whose packets the embedded engine drops. Labs simulate splits with it. */
 export const IGNORED_NODES = 'metronome.ignored_nodes';
 

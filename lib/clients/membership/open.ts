@@ -1,9 +1,10 @@
-import { ignoreCode } from '../../../cib/result/error.js';
+import { CibError, ignoreCode } from '../../../cib/result/error.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import type { Environment } from '../../os/environment.js';
 import { hostNameOf } from '../../os/lab.js';
 import type { Clock } from '../../os/time/clock.js';
 import { type Connection, connectDaemon } from '../connection.js';
-import type { Administration } from './administration.js';
+import type { Administration, VoteReader } from './administration.js';
 import { aloneMembership } from './alone.js';
 import { embeddedMembership } from './embedded.js';
 import { administerEmbedded } from './embedded-administration.js';
@@ -15,7 +16,15 @@ import type { Membership } from './membership.js';
  */
 export async function openAdministration(env: Environment, program: string): Promise<Administration> {
   const embedded = await viaEmbedded(env, program, administerEmbedded);
+  if (!embedded && clusterNode.remote) throw new CibError('ENOTSUP', 'cannot administer Corosync with --host');
   return embedded ?? (await import('./corosync/administration.js')).administerCorosync();
+}
+
+/** @throws as `openAdministration` */
+export async function openVoteReader(env: Environment, program: string): Promise<VoteReader> {
+  if (!clusterNode.remote) return openAdministration(env, program);
+  const embedded = await viaEmbedded(env, program, administerEmbedded);
+  return embedded ?? (await import('./corosync/tools.js')).readVotesWithTools();
 }
 
 /**

@@ -1,6 +1,5 @@
 /** A journal made from the CIBs that Pacemaker archives. It writes them asynchronously, and can skip revisions. */
 
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clientOf } from '../../../cib/document/release.js';
 import { isPrivileged, type Version } from '../../../cib/operations/request.js';
@@ -13,7 +12,8 @@ import { parseLocalTime } from '../../../cib/time/wall-clock.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize } from '../../../cib/xml/serialize.js';
-import { readIfReadable } from '../../os/fs/read.js';
+import { clusterNode } from '../../os/cluster-node.js';
+import { nodeText } from '../../os/node-files.js';
 import type { HistoryRange, JournalEntry } from '../cib/client.js';
 
 interface Revision {
@@ -33,7 +33,7 @@ const readVersion = (root: Element): Version => ({
 function readRevision(file: string): Revision[] {
   let text: string;
   try {
-    text = readFileSync(file, 'utf8');
+    text = clusterNode.read(file).toString();
   } catch (error) {
     // Pacemaker is replacing it.
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
@@ -46,13 +46,16 @@ function readRevision(file: string): Revision[] {
 /** Newest first, in the order in which they were written. */
 function readArchive(directory: string): Revision[] {
   try {
-    const next = readSeries(readIfReadable(join(directory, SERIES_FILE)) ?? '');
-    const names = [CIB_FILE, ...backupsNewestFirst(readdirSync(directory), next)];
+    const next = readSeries(nodeText(join(directory, SERIES_FILE)) ?? '');
+    const names = [CIB_FILE, ...backupsNewestFirst(clusterNode.list(directory), next)];
     return names.flatMap((name) => readRevision(join(directory, name)));
   } catch (error) {
     throw fromFileError(error);
   }
 }
+
+/** Must precede `archivedChanges`. The pattern leaves out signatures. */
+export const loadArchive = (): Promise<void> => clusterNode.load(CIB_DIRECTORY, 'cib*[!g]');
 
 /** @throws CibError `EACCES` for a user whom ACLs may restrict */
 export function archivedChanges(

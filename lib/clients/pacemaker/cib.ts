@@ -10,7 +10,7 @@ import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { serialize, serializePretty } from '../../../cib/xml/serialize.js';
-import { ownName } from '../../os/accounts.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import type { InstalledScheduler, Missing } from '../cib/capabilities.js';
 import type { HistoryRange, JournalEntry, LiveClient, Notification, Reply } from '../cib/client.js';
 import { fileEnvironment } from '../cib/file-environment.js';
@@ -54,7 +54,7 @@ export class PacemakerCib implements LiveClient {
     if (isChange(operation)) return this.change(request);
     if (operation === 'trial' || operation === 'follow')
       return { version: new Cib(this.last?.root ?? (await this.snapshot())).version };
-    const { output, version } = await perform(new Cib(await this.snapshot()), request, { now: Date.now() });
+    const { output, version } = await perform(new Cib(await this.snapshot()), request, { now: clusterNode.now() });
     return { output: output?.clone(), version };
   }
 
@@ -64,12 +64,14 @@ export class PacemakerCib implements LiveClient {
   }
 
   async history(range: HistoryRange): Promise<readonly JournalEntry[]> {
-    const { archivedChanges } = await import('./archive.js');
-    return range.dropped ? [] : archivedChanges(await this.snapshot(), range, this.commands.user);
+    if (range.dropped) return [];
+    const { archivedChanges, loadArchive } = await import('./archive.js');
+    const [current] = await Promise.all([this.snapshot(), loadArchive()]);
+    return archivedChanges(current, range, this.commands.user);
   }
 
   async isRestricted(): Promise<boolean> {
-    return isFilteredFor(this.commands.user ?? ownName(), await this.snapshot());
+    return isFilteredFor(this.commands.user ?? clusterNode.userName(), await this.snapshot());
   }
 
   async installedScheduler(): Promise<InstalledScheduler> {
@@ -119,7 +121,7 @@ export class PacemakerCib implements LiveClient {
   }
 
   private async change(request: Request): Promise<Reply> {
-    const now = Date.now();
+    const now = clusterNode.now();
     const { dryRun, ...options } = request.options ?? {};
     const environment = dryRun ? fileEnvironment(now, [], undefined) : { now };
     let known = this.baseOf(request);

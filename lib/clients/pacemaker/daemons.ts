@@ -4,6 +4,7 @@ import { EXIT } from '../../../cib/result/codes.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { parseXml } from '../../../cib/xml/parse.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import type { Attributes, AttributeUpdate } from '../attributes/attributes.js';
 import type { ControllerClient } from '../controller/controller.js';
 import type { Fencer, FencingAction, FencingActionName } from '../fencer/fencer.js';
@@ -122,7 +123,7 @@ export function pacemakerFencer(commands: Commands): Fencer {
     state: 'success',
     origin: '',
     client: 'stonith_admin',
-    completedAt: Date.now(),
+    completedAt: clusterNode.now(),
   });
   const seconds = (ms: number | undefined): number | undefined =>
     ms && ms > 0 ? Math.ceil(ms / 1000) : ms || undefined;

@@ -42,13 +42,13 @@ function levelFor({ isCloned, mayStart }: Service, earlier: readonly Service[]):
 export async function enabledUnits({ workspace, client, settings: { env } }: Scope): Promise<CheckFinding[]> {
   const services = liveSource(client) && !labRestriction(env, 'systemctl') ? servicesIn(workspace.cib) : [];
   if (services.every(({ isCloned }) => isCloned)) return [];
-  const [{ unitName }, { unitState }, { startProgram }] = await Promise.all([
+  const [{ unitName }, { unitState }, { runOnNode }] = await Promise.all([
     import('../../agents/list.js'),
     import('../../agents/boot.js'),
-    import('../../os/processes/program.js'),
+    import('../../os/processes/node-program.js'),
   ]);
   const systemctl = async (args: readonly string[]): Promise<string> =>
-    (await startProgram('systemctl', args, { env, timeout: TIMEOUT_MS, stdout: 'data' }).ended).stdout;
+    (await runOnNode('systemctl', args, { env, timeout: TIMEOUT_MS })).stdout;
   const earlier = groupBy(servicesIn(workspace.base), ({ name }) => unitName(name));
   const findings: CheckFinding[] = [];
   for (const service of services) {

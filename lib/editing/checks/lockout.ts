@@ -1,10 +1,11 @@
 /** Warns of a change of the ACLs that its author could not revert. */
+
 import { needsAcl, unpackAcl } from '../../../cib/acl/acl.js';
 import { isFilteredFor } from '../../../cib/acl/filtered.js';
 import { clusterOptions } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { liveSource } from '../../clients/cib/client.js';
-import { groupsOfUser, ownName } from '../../os/accounts.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import type { Environment } from '../../os/environment.js';
 import { isLab } from '../../os/lab.js';
 import { type CheckFinding, finding } from './finding.js';
@@ -12,7 +13,7 @@ import type { Scope } from './scope.js';
 
 /** The user as the daemon sees it, unless that is exempt from ACLs. A lab's owner counts as root. */
 function authorOf(env: Environment): string | undefined {
-  const own = ownName();
+  const own = clusterNode.userName();
   if (needsAcl(own) && !isLab(env)) return own;
   const claimed = env['CIB_user'];
   return needsAcl(claimed) && claimed !== own ? claimed : undefined;
@@ -23,7 +24,7 @@ async function accessIn(cib: Element, user: string): Promise<{ reads: boolean; g
   if (!isFilteredFor(user, cib)) return { reads: true, grants: true };
   const { Marks } = await import('../../../cib/acl/marks.js');
   await (await import('../../../cib/xpath/select.js')).loadEngine();
-  const marks = new Marks(cib, unpackAcl(cib, user, groupsOfUser(user)));
+  const marks = new Marks(cib, unpackAcl(cib, user, clusterNode.groupsOf(user)));
   const acls = cib.child('configuration')?.child('acls')?.walk() ?? [];
   const switches = clusterOptions(cib)
     .definitions('enable-acl')

@@ -1,10 +1,12 @@
 /** The key for the id of a plan that sets a masked value. Without it, the id cannot serve to test guesses. */
+
 import { randomBytes } from 'node:crypto';
 import { existsSync, linkSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CibError, fromSystemError } from '../../../cib/result/error.js';
 import { NODE_PATHS } from '../../clients/node/access.js';
 import { userDirectory } from '../../command/crm-conf.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import type { Environment } from '../../os/environment.js';
 import { writeDurably } from '../../os/fs/write.js';
 
@@ -12,7 +14,8 @@ export const KEY_VARIABLE = 'METRONOME_PLAN_KEY';
 const KEY_BYTES = 32;
 
 /** @throws CibError if there is no key, and none can be created */
-export const planKey = (env: Environment): string | Buffer => env[KEY_VARIABLE] || clusterKey() || userKey(env);
+export const planKey = (env: Environment): string | Buffer =>
+  env[KEY_VARIABLE] || clusterNode.remote?.planKey() || clusterKey() || userKey(env);
 
 /** All nodes have it, but only root can read it. */
 function clusterKey(): Buffer | undefined {

@@ -6,7 +6,7 @@ import { Element } from '../../../cib/xml/element.js';
 import { serializePretty } from '../../../cib/xml/serialize.js';
 import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { rolledBackBy } from '../../clients/cib/trial.js';
-import { ownName } from '../../os/accounts.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import { type Claim, claimOf, claimsIn } from '../files/claims.js';
 import { COMMAND } from '../files/origins.js';
 import { type Reload, reloadOf } from '../files/reload.js';
@@ -22,7 +22,7 @@ const sourceOf = ({ backend }: CibClient): Base['source'] => (backend === 'live'
 
 /** Create or reset a shadow copy from a CIB that was read through `client`. */
 export function createShadow(store: ShadowStore, client: CibClient, cib: Element, now: Date): Promise<void> {
-  const author = ownName();
+  const author = clusterNode.userName();
   const caller = store.env.SUDO_USER?.replace(/\p{C}/gu, '');
   const sudoUser = caller === author ? undefined : caller;
   const base = { cib, author, sudoUser, created: now.toISOString(), source: sourceOf(client), wasEdited: false };

@@ -1,12 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { fromSystemError } from '../../../cib/result/error.js';
 import { parseDocument, type Section } from '../../corosync/document.js';
+import { configurationFile } from '../../corosync/listed.js';
+import { clusterNode } from '../../os/cluster-node.js';
 import type { Environment } from '../../os/environment.js';
 import { writeDurably } from '../../os/fs/write.js';
-import { nodeFile } from '../../os/lab.js';
 
-export const configurationFile = (env: Environment): string =>
-  env['COROSYNC_MAIN_CONFIG_FILE'] || nodeFile(env, '/etc/corosync/corosync.conf');
+export { configurationFile };
 
 /** @throws CibError if the file cannot be read or parsed */
 export function readConfiguration(env: Environment): Section {
@@ -17,7 +16,7 @@ export function readConfiguration(env: Environment): Section {
 export function configurationText(env: Environment): string {
   const file = configurationFile(env);
   try {
-    return readFileSync(file, 'utf8');
+    return clusterNode.read(file).toString();
   } catch (error) {
     throw fromSystemError(error, `${file}: ${(error as Error).message}`);
   }

@@ -1,4 +1,5 @@
 import { hostname } from 'node:os';
+import { requireLocalNode } from '../../../lib/attributes/local-node.js';
 import { controllerNodeName } from '../../../lib/command/daemons.js';
 import { queryingDaemons } from '../../connection.js';
 import type { Session } from '../../session.js';
@@ -7,6 +8,7 @@ import type { Session } from '../../session.js';
 export async function nodeName(session: Session, given?: string): Promise<string> {
   const workspace = await session.workspace();
   if (given !== undefined) return workspace.nodeName(given) ?? given;
+  requireLocalNode();
   return (
     workspace.nodeName(session.host) ??
     (session.env['CIB_file'] ? undefined : await controllerNodeName(queryingDaemons(session.env))) ??
