@@ -122,7 +122,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'cib/patch/patchset.ts',
     'daemon/controller/transition/graph.ts',
     'lib/agents/parse-metadata.ts',
-    'lib/services/explain/rule.ts',
+    'lib/services/obstacles/attributes.ts',
     'shell/cluster-scripts/',
     'shell/graph/dot.ts',
     'shell/levels/attributes.ts',

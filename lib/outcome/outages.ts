@@ -21,7 +21,9 @@ export function barredAmong(ids: readonly string[], cluster: Cluster): Outage[] 
     .filter((each) => !willRun(cluster, each) && workingCount(cluster, toRun(each.id)) > 0);
   if (unpromoted.length === 0) return [];
   const scored = played(cluster, [PROMOTION_SCORES]);
-  return shortfallsOf(scored, unpromoted, [], waitsIn(scored)).flatMap(({ demand, lifts }) =>
+  // These have not been promoted before.
+  const waits = waitsIn(scored).map((wait) => ({ ...wait, isForNew: false }));
+  return shortfallsOf(scored, unpromoted, [], waits).flatMap(({ demand, lifts }) =>
     lifts.length > 0 ? [] : outageOf(cluster, demand),
   );
 }

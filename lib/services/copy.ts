@@ -20,6 +20,8 @@ export interface Lift {
   readonly service?: string;
   /** It counts only for a clone that keeps some of its instances. */
   readonly isPartial?: boolean;
+  /** It does not excuse an instance that has run. */
+  readonly isForNew?: boolean;
   /** A start that waits for it has not missed its goal. */
   readonly defersStart?: boolean;
   /** The maintenance mode of a node. If it begins after a change, it leaves that change untested. */

@@ -53,8 +53,8 @@ export function shortfallsOf(
   const ending = [...waits];
   return [...groupBy(short, kindOf)].flatMap(([kind, same]) => {
     const related = kind === 'partial' && servicesNeededBy(cluster, same);
-    const counts = ({ isPartial, service }: Lift): boolean =>
-      !isPartial || (related && (!service || related.has(service)));
+    const counts = ({ isPartial, isForNew, service }: Lift): boolean =>
+      isForNew ? same.every(({ isNew }) => isNew) : !isPartial || (related && (!service || related.has(service)));
     // A wait ends after the cluster has reacted to it, and stickiness can keep a resource where it has gone meanwhile.
     // A spare instance of a unique clone may then replace a stopped one, so only the clone's own demand is judged so.
     const start = kind !== 'numbered' && isReversible(cluster) ? end : cluster;

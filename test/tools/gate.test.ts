@@ -161,6 +161,27 @@ t.test('an optional --force accepts the other findings, and a required one none'
   }
 });
 
+t.test('a move that cannot arrive says why', async (t) => {
+  const constraints = `<rsc_colocation id="c" rsc="db" with-rsc="fs" score="INFINITY"/>
+    <rsc_location id="never" rsc="fs" node="n2" score="-INFINITY"/>
+    <rsc_location id="home" rsc="web" node="n1" score="50"/>`;
+  const resources = primitive('db') + primitive('fs') + primitive('web');
+  const cluster = new SteppedCluster(t.testdir(), onlineCib({ resources, constraints }));
+  const output = /db cannot move to n2, because it must run with fs, which is banned from that node by never/;
+  t.match(await cluster.run('crm_resource --resource db --move --node n2'), { status: 1, output });
+  await cluster.run('crm node standby n2');
+  for (const line of [
+    'crm resource move web n2',
+    'crm resource clear web',
+    'crm_resource --resource web --move --node n2',
+  ])
+    t.match(
+      await cluster.run(line),
+      { status: 0, ...(/move/.test(line) && { output: /in standby.*`crm node online n2`/ }) },
+      line,
+    );
+});
+
 t.test('a near miss of a node is an error, unless it may be a future node', async (t) => {
   const nodes = ['alpha', 'node1'].map((name) => `<node id="${name}" uname="${name}"/>`).join('');
   const cluster = new SteppedCluster(t.testdir(), onlineCib({ nodes, status: '', resources: primitive('db') }));

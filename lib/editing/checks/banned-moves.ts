@@ -1,7 +1,9 @@
 /** Moves to a node that the resource cannot reach. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { within } from '../../../cib/cluster/model/relations.js';
+import type { Location } from '../../../cib/cluster/model/constraint.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { topResource, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { adoptPartition } from '../../../cib/document/partition.js';
@@ -19,16 +21,17 @@ export async function bannedMoves(client: CibClient, edits: Edits, now: Date): P
   const moves = newMoves(edits);
   if (moves.length === 0) return [];
   const find = async (): Promise<CheckFinding[]> => {
-    const [{ output: status }, { upgradeConfigured }, { schedule }] = await Promise.all([
+    const [{ output: status }, { upgradeConfigured }, { schedule }, { nodeObstacles }] = await Promise.all([
       client.call({ operation: 'query', section: 'status' }),
       import('../../../cib/upgrade/configured.js'),
       import('../../scheduler/schedule.js'),
+      import('../../services/obstacles/views.js'),
     ]);
     const whole = withStatus(edits.cib, status);
     adoptPartition(whole, edits.base);
     const options = { now: now.getTime(), noCounts: true, validateOnly: true };
     const after = schedule((await upgradeConfigured(whole)).root, options);
-    return moves.flatMap((move) => bannedMoveFindings(after, move));
+    return moves.flatMap((move) => moveFindings(after, move, (node) => nodeObstacles(after, node)));
   };
   // The part of the CIB that an ACL user sees may not describe a cluster.
   return (await find().catch(ignoreCibError)) ?? [];
@@ -43,21 +46,44 @@ function newMoves({ base, cib }: Edits): Element[] {
   return movesIn(cib).filter((move) => known.has(move.get('rsc')) && !earlier.some((each) => equal(each, move)));
 }
 
-function bannedMoveFindings({ locations }: Cluster, { id }: Element): CheckFinding[] {
-  const move = locations.find((each) => (each.constraint ?? each.id) === id);
+/** The bans of a resource in a role from a node, and those of the resources that it must run with. */
+function bansOf(cluster: Cluster, moved: Resource, role: Role, node: Node, seen: Set<Resource>): Location[] {
+  seen.add(moved);
+  const related = new Set<Resource>([...within(moved), ...withAncestors(moved)]);
+  const applies = (each: Role): boolean => each === Role.unknown || each === role;
+  const own = cluster.locations.filter(
+    (ban) =>
+      related.has(ban.resource) &&
+      applies(ban.role) &&
+      ban.nodes.some((each) => each.node === node && each.score <= -INFINITY_SCORE),
+  );
+  const partners = cluster.colocations
+    .filter(({ dependent, dependentRole }) => related.has(dependent) && applies(dependentRole))
+    .filter(({ score, attribute, primary }) => score >= INFINITY_SCORE && attribute === '#uname' && primary.managed);
+  return [
+    ...own,
+    ...partners.flatMap(({ primary, primaryRole }) =>
+      seen.has(primary) ? [] : bansOf(cluster, primary, primaryRole, node, seen),
+    ),
+  ];
+}
+
+function moveFindings(cluster: Cluster, { id }: Element, obstaclesOf: (node: Node) => string[]): CheckFinding[] {
+  const move = cluster.locations.find((each) => (each.constraint ?? each.id) === id);
   const node = move?.nodes.find(({ score }) => score > 0)?.node;
   // Rules may read attributes that a node gets only while it is online.
   if (!move || !node?.online) return [];
-  const related = new Set<Resource>(within(move.resource));
-  for (let outer = move.resource.parent; outer; outer = outer.parent) related.add(outer);
-  const bans = locations.filter(
-    ({ resource, role, nodes }) =>
-      related.has(resource) &&
-      (role === Role.unknown || role === move.role) &&
-      nodes.some((each) => each.node === node && each.score <= -INFINITY_SCORE),
-  );
-  if (bans.length === 0) return [];
+  const start = `${move.resource.id} cannot move to ${node.name}`;
+  const place = { object: id, word: node.name };
+  const bans = bansOf(cluster, move.resource, move.role, node, new Set());
+  const banned = bans[0]?.resource;
+  if (!banned)
+    return obstaclesOf(node).map((text) => ({
+      ...finding('move-deferred', `${start} while that node is ${text}`),
+      ...place,
+    }));
+  const isOwn = topResource(banned) === topResource(move.resource);
   const ids = [...new Set(bans.map((ban) => ban.constraint ?? ban.id))].join(', ');
-  const text = `${move.resource.id} cannot move to ${node.name}, because it is banned from that node by ${ids}`;
-  return [{ ...finding('move-banned', text), object: id, word: node.name }];
+  const text = `${start}, because it ${isOwn ? '' : `must run with ${banned.id}, which `}is banned from that node by ${ids}`;
+  return [{ ...finding('move-banned', text), ...place }];
 }

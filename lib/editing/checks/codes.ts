@@ -176,7 +176,11 @@ export const CODES = {
     'error',
     'A resource is created or enabled without a clone, and its systemd unit is enabled on this node. A warning if it is created disabled, or uncloned.',
   ],
-  'move-banned': ['error', 'A resource is moved to a node from which a location bans it.'],
+  'move-banned': [
+    'error',
+    'A resource is moved to a node from which a location bans it, or a resource that it must run with.',
+  ],
+  'move-deferred': ['warning', 'A resource is moved to a node that runs no resources now, as in standby.'],
   'erases-running': [
     'error',
     'A change erases the configuration while resources are running. `cibadmin --erase --force` may do that.',

@@ -64,7 +64,7 @@ function supply({ resource: { cluster } }: Location, { node, name, value }: Lack
   if (!isPermanent(cluster.cib, name))
     return byHand(`fix what keeps the node attribute ${name} of ${node.name} from being ${value}`, apply);
   return {
-    text: `set the node attribute ${name} of ${node.name} to ${value}`,
+    text: `set the node attribute ${name} of ${node.name} to ${value}, if that is true of it`,
     repair: `make sure that ${name}=${value} is true of ${node.name}`,
     corrections: [{ kind: 'set-attribute', node: node.name, name, value }],
     apply,

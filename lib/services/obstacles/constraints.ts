@@ -107,7 +107,7 @@ const ticketText = ({ id, granted }: Ticket): string => `ticket ${id} is ${grant
 
 /** Granting a ticket does not end its standby. */
 const enableTicket = ({ id: ticket, granted, standby }: Ticket): Edit => ({
-  text: `${[!granted && 'grant', standby && 'activate'].filter(Boolean).join(' and ')} the ticket ${ticket}`,
+  text: `${[!granted && 'grant', standby && 'activate'].filter(Boolean).join(' and ')} the ticket ${ticket}${granted ? '' : ', if no other site has it'}`,
   repair: granted ? undefined : `make sure that no other site has the ticket ${ticket}`,
   corrections: [
     ...(granted ? [] : [{ kind: 'grant', ticket } as const]),
@@ -128,8 +128,12 @@ const TICKET = row(
     text: ({ cluster, id, ticket }) =>
       `${ticketText(ticket)} (constraint ${id})${isKnown(cluster, ticket) ? '' : ', and this cluster has never had it'}`,
     hold: ({ ticket }) => ['ticket', ticket.id],
-    // Its name may be mistyped.
-    wait: ({ cluster, ticket }) => isKnown(cluster, ticket) && { text: ticketText(ticket), defersStart: true },
+    // A name that the cluster has never had may be mistyped.
+    wait: ({ cluster, ticket }) => ({
+      text: ticketText(ticket),
+      defersStart: true,
+      isForNew: !isKnown(cluster, ticket),
+    }),
     end: ({ ticket }) => enableTicket(ticket),
   },
 );

@@ -27,7 +27,7 @@ export interface Columns {
   /** For `get services`, `describe` and the web UI. Without a subject, that of a resource concerns the member. */
   hold: readonly [HoldKind, subject?: string];
   /** An operator's next step ends it, so it excuses an outage in a verdict. */
-  wait: Pick<Lift, 'text' | 'defersStart' | 'suspends'>;
+  wait: Pick<Lift, 'text' | 'defersStart' | 'suspends' | 'isForNew'>;
   /** For health: it is easily forgotten, and can block a recovery. */
   finding: {
     readonly code:

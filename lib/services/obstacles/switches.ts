@@ -68,8 +68,10 @@ const STOP_ALL = optionSwitch('stop-all-resources', 'the stop of all resources',
   hold: () => ['stop-all-resources'],
 });
 
-const pairOf = ({ originalXml, cluster }: Resource, name: string): Element | undefined =>
-  resourceView(originalXml, cluster.cib).meta.definitionAt(name, { now: cluster.run.now })?.pair;
+const definitionOf = ({ originalXml, cluster }: Resource, name: string) =>
+  resourceView(originalXml, cluster.cib).meta.definitionAt(name, { now: cluster.run.now });
+
+const pairOf = (resource: Resource, name: string): Element | undefined => definitionOf(resource, name)?.pair;
 
 const isDefault = (pair: Element | undefined): boolean => pair?.parent?.parent?.name === 'rsc_defaults';
 
@@ -114,8 +116,8 @@ const TARGET_ROLE = switchOf(
 /** The pair with which the cluster leaves a resource alone, unless the resource only shares its container's. */
 function suspension(resource: Resource, name: string, normal: boolean): Element | undefined {
   const pairIn = (each: Resource | undefined): Element | undefined => {
-    const pair = each && !each.managed ? pairOf(each, name) : undefined;
-    return booleanValue(pair?.get('value') ?? '') === !normal ? pair : undefined;
+    const { pair, value = 'default' } = (each && !each.managed && definitionOf(each, name)) || {};
+    return isTrue(value) === normal || /^default$/i.test(value) ? undefined : pair;
   };
   // A guest node's connection only has a copy of its container's setting.
   const pair = resource.container?.meta.get('remote-node') === resource.id ? undefined : pairIn(resource);
@@ -144,7 +146,8 @@ function managementSwitch(
       setBy: ({ resource }) => pairOf(resource, name)?.id,
       wait: ({ resource, pair }) => pair && { text: `${resource.xml.id} is ${state}` },
       finding({ resource, pair }) {
-        const setting = `${name}=${pair?.get('value')} of ${isDefault(pair) ? 'rsc_defaults' : idOf(resource)}`;
+        if (!pair) return undefined;
+        const setting = `${name}=${definitionOf(resource, name)?.value} of ${isDefault(pair) ? 'rsc_defaults' : idOf(resource)}`;
         return (
           pair && {
             code: 'maintenance',

@@ -1,6 +1,7 @@
 /** The columns of the table, as the views read them. */
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
 import { isPrimitive, outermost, printableId, withinAll } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { bansOn, familyOf } from '../bans.js';
@@ -11,7 +12,7 @@ import type { Obstacle } from '../explain/explanation.js';
 import type { Subject } from '../explain/subject.js';
 import { holdText, isBanKind, kindOfHold } from '../hold.js';
 import { awaitedFencings } from './actions.js';
-import { obstaclesIn, type Selection } from './table.js';
+import { type Found, obstaclesIn, type Selection } from './table.js';
 
 export const everythingIn = ({ nodes, resources }: Cluster): Required<Omit<Selection, 'subject'>> => ({
   nodes,
@@ -65,11 +66,16 @@ export const waitsIn = (cluster: Cluster): Lift[] =>
     apply: lift,
   }));
 
-/** For the status, and for a command that has not ended an obstacle: its notice, and what ends it. */
-export function noticesIn(cluster: Cluster, selection: Selection, commandOf = crmCommand): string[] {
-  const lines = obstaclesIn(cluster, 'notice', selection).map(({ value, end }) => {
-    const edit = end();
-    return `${value}.${edit ? ` To end this, ${fixText(edit.repair, edit.corrections.map(commandOf))}.` : ''}`;
-  });
-  return [...new Set(lines)];
+function withEnd({ value, end }: Found<string>, commandOf = crmCommand): string {
+  const edit = end();
+  return edit ? `${value}. To end this, ${fixText(edit.repair, edit.corrections.map(commandOf))}` : value;
 }
+
+/** For the status, and for a command that has not ended an obstacle: its notice, and what ends it. */
+export const noticesIn = (cluster: Cluster, selection: Selection, commandOf = crmCommand): string[] => [
+  ...new Set(obstaclesIn(cluster, 'notice', selection).map((found) => `${withEnd(found, commandOf)}.`)),
+];
+
+/** The states that keep all resources from a node, as in `in standby`, each with what ends it. */
+export const nodeObstacles = (cluster: Cluster, node: Node): string[] =>
+  obstaclesIn(cluster, 'state', { nodes: [node] }).map((found) => withEnd(found));

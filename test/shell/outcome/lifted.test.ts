@@ -102,9 +102,9 @@ for (const { site = BASE, setting = [], change, wait } of [
     wait: 'not running while the ban cli-ban-db-on-n2 exists: db',
   },
   {
-    setting: ['resource stop agents'],
+    setting: ['resource stop agents', 'site ticket standby site'],
     change: ['order o agents db', 'rsc_ticket held site: db'],
-    wait: 'not running while ticket site is not granted and agents is disabled: db',
+    wait: 'not running while agents is disabled and ticket site is not granted: db',
   },
   {
     site: [...BASE, 'order o agents db'],

@@ -195,6 +195,7 @@ const EXAMPLES: Readonly<Record<FindingCode, Example>> = {
     return staged('primitive u systemd:apache2', RUNNING, false, { PATH: directory })(directory);
   },
   'node-unfenceable': file('node n1; node n2; primitive f stonith:fence_lab params pcmk_host_list=n1', ''),
+  'move-deferred': staged('node n2 attributes standby=on; location cli-prefer-c c inf: n2'),
   'move-banned': staged('location never c -inf: n2; location cli-prefer-c c inf: n2'),
   'constraint-without-effect': file(`${PAIR}order o Mandatory: ( a b )`),
   'erases-running': staged('', RUNNING, true),

@@ -2,7 +2,8 @@
 import t from 'tap';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
 import { causesOf } from '../../../../lib/services/causes.js';
-import { waitsIn } from '../../../../lib/services/obstacles/views.js';
+import { type Demand, toRun, toStart } from '../../../../lib/services/demands.js';
+import { unmet } from '../../../../lib/services/unmet.js';
 import { nodeNotices, statusNotices } from '../../../../lib/status/notices.js';
 import { briefText } from '../../../../lib/why/brief.js';
 import { explain } from '../../../../lib/why/explain.js';
@@ -142,9 +143,13 @@ t.test('the status has the obstacles that its lists do not show', async (t) => {
   t.match(nodeNotices(incidentCib(FAILED_STANDBY), ['n1'], 1000 * NOW), [/^n1 stays in standby.*cleanup x n1/]);
 });
 
-t.test('only a ticket that the cluster has had is a wait', async (t) => {
-  t.same(waitsIn(scheduled(TICKET)), []);
-  t.match(waitsIn(scheduled(REVOKED)), [{ text: 'ticket site is not granted' }]);
+t.test('a ticket that the cluster has never had excuses only a new resource', async (t) => {
+  const isExcused = (incident: Incident, demand: Demand): boolean =>
+    unmet(scheduled(incident), [demand]).outages.length === 0;
+  t.same(
+    [isExcused(TICKET, toRun('x')), isExcused(TICKET, toStart('x')), isExcused(REVOKED, toRun('x'))],
+    [false, true, true],
+  );
 });
 
 t.test('a cause names the element that sets it', async (t) => {
