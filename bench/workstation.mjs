@@ -106,7 +106,6 @@ if (withDebianHosts(PACKAGES)) {
     await tabs(workstation);
     console.log(`${'load average'.padEnd(24)} ${loadavg()[0].toFixed(1)}`);
   } finally {
-    workstation.remove();
     await hosts.end();
   }
 }

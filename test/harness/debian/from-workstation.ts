@@ -19,7 +19,6 @@ let workstation: Workstation;
 
 async function startCluster(t: Test, hosts: DebianHosts): Promise<void> {
   workstation = await Workstation.of(hosts);
-  t.parent?.teardown(() => workstation.remove());
   await hosts.each(async (host) => {
     await hosts.run(host, 'systemctl stop pacemaker corosync pcsd; rm -f /var/lib/pacemaker/cib/*');
     await hosts.write(host, '/etc/corosync/corosync.conf', corosyncConf(hosts.names));

@@ -1,6 +1,6 @@
 /** The test's own namespace as a workstation: the user `nobody`, with the npm package's executable and a key for `admin`. */
 import { execFile, execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Terminal } from '../pty.js';
 import { QUICK_KEY_EXCHANGE } from '../ssh.js';
@@ -17,6 +17,7 @@ exec setpriv --reuid nobody --regid nogroup --clear-groups sh -c "$0"`;
 const AWKWARD_OPTIONS = ['RequestTTY force', 'RemoteCommand false', 'StdinNull yes', 'LocalForward 7777 localhost:22'];
 
 export class Workstation {
+  /** It ends with the test's namespace. */
   readonly home = mkdtempSync('/dev/shm/workstation-');
   private readonly env = {
     PATH: `${this.home}/bin:/usr/bin:/bin`,
@@ -77,9 +78,5 @@ export class Workstation {
   /** Ends the latest ssh. */
   cut(): void {
     process.kill(Number(readFileSync(join(this.home, 'pid'), 'utf8')), 'SIGKILL');
-  }
-
-  remove(): void {
-    rmSync(this.home, { recursive: true });
   }
 }
