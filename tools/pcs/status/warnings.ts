@@ -18,7 +18,7 @@ import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import { configuredPrimitives, mayBe, sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import { findBlocks } from '../../../lib/status/blocks.js';
-import { statusNotices } from '../../../lib/status/notices.js';
+import { findNotices } from '../../../lib/status/notices.js';
 import { listed } from '../output/text.js';
 import { pcsCommand } from '../resource/why.js';
 
@@ -34,7 +34,7 @@ export const warningsOf = (cib: Element, now: Date, trial?: Trial): string[] => 
   ...droppedWarnings(unresolvedChanges(noticesIn(cib))),
   ...trialWarnings(trial, failedRollbacksIn(cib), now.getTime(), cib.child('status')?.elements(ROLLBACK_WAIT) ?? []),
   ...findBlocks(cib, now.getTime()).warnings,
-  ...(tryOrUndefined(() => statusNotices(unpack(cib, { now: now.getTime(), noCounts: true }), pcsCommand)) ?? []),
+  ...findNotices(cib, now.getTime(), pcsCommand),
 ];
 
 /** The lost nodes that the cluster does not fence at once, on purpose. */

@@ -4,9 +4,10 @@ import { schedule } from '../../../../lib/scheduler/schedule.js';
 import { causesOf } from '../../../../lib/services/causes.js';
 import { type Demand, toRun, toStart } from '../../../../lib/services/demands.js';
 import { unmet } from '../../../../lib/services/unmet.js';
-import { nodeNotices, statusNotices } from '../../../../lib/status/notices.js';
+import { findNotices, nodeNotices, statusNotices } from '../../../../lib/status/notices.js';
 import { briefText } from '../../../../lib/why/brief.js';
 import { explain } from '../../../../lib/why/explain.js';
+import { pcsCommand } from '../../../../tools/pcs/resource/why.js';
 import { meta, primitive } from '../../../harness/cib.js';
 import { type Incident, incidentCib, NOW, scheduled } from '../../scheduler/history.js';
 
@@ -140,6 +141,7 @@ t.test('the status has the obstacles that its lists do not show', async (t) => {
   ]);
   t.same(statusNotices(scheduled({ ...LOST, resources: x + device('n1 n2 n3') })), []);
   t.match(statusNotices(scheduled(BLOCKED_STOP)), [/shutdown of n1 waits too.*crm resource refresh x/]);
+  t.match(findNotices(incidentCib(FAILED_STANDBY), 1000 * NOW, pcsCommand), [/pcs resource cleanup x node=n1/]);
   t.match(nodeNotices(incidentCib(FAILED_STANDBY), ['n1'], 1000 * NOW), [/^n1 stays in standby.*cleanup x n1/]);
 });
 
