@@ -11,7 +11,7 @@ import { colocationsWithThis } from './lists.js';
 /** Most walks end within these steps, and so need no bookkeeping. */
 const FREE_STEPS = 64;
 /** The steps to resources that were reached before. The colocations of the placed resource share them equally. */
-const MAX_REPEATED_STEPS = 20_000;
+const MAX_REPEATED_STEPS = 5000;
 
 export class Walk {
   private steps = 0;
