@@ -7,7 +7,7 @@ import { useSystemZone } from '../lib/os/time/zone.js';
 import type { Destination } from '../lib/remote/ssh.js';
 import { isLevel } from './level.js';
 import { recordedLine } from './line-mask.js';
-import { type CommandLine, parseCommandLine, USAGE } from './options.js';
+import { briefHelp, type CommandLine, parseCommandLine, USAGE } from './options.js';
 import { startupFile } from './preferences/startup.js';
 import { takeDestination } from './remote/destination.js';
 import { report } from './report.js';
@@ -44,8 +44,7 @@ export async function runShell(args: readonly string[]): Promise<number> {
   const env = { ...process.env };
   const console = processConsole(env, line.options.format === 'text' ? line.display : 'plain');
   if (line.show === 'help') {
-    const { TOPICS } = await import('./topics.js');
-    console.out(`${USAGE}\n${TOPICS.find(({ name }) => name === 'CommandLine')?.text}\n`);
+    console.out(`${USAGE}\n${briefHelp()}\n`);
     return 0;
   }
   const [host, { ROOT }] = await Promise.all([destination && logIn(destination, env), import('./levels/root/root.js')]);

@@ -29,7 +29,8 @@ export const OPTIONS = {
   cib: value('NAME', 'work on this shadow copy', { short: 'c', complete: 'shadow' }),
   host: value('[USER@]HOST', 'work on the cluster of this node, through ssh; the default is CRM_HOST'),
   sudo: flag('with --host: act as root there, through sudo'),
-  force: flag('answer every question with yes', { short: 'F' }),
+  yes: flag('answer every question with yes; it accepts no finding'),
+  force: flag('as --yes, and also override most checks and a lack of quorum', { short: 'F' }),
   override: value('CODE', 'accept the finding with this code, which a refusal names; only this accepts a harm'),
   no: flag('answer every question with no; not a dry run, since most changes ask none', { short: 'n' }),
   'dry-run': flag('preview a command or script: show its diff and the planned actions, and change nothing'),
@@ -64,6 +65,7 @@ type OptionName = keyof typeof OPTIONS;
 
 /** The options that also work on a line. `-n` does not, because it would be taken for a dry run. */
 const ON_LINES = [
+  'yes',
   'force',
   'override',
   'dry-run',
@@ -99,8 +101,37 @@ export const PROCESS_OPTIONS: OptionTable = Object.fromEntries(
   (Object.keys(OPTIONS) as OptionName[]).filter((name) => !(name in LINE_OPTIONS)).map((name) => rowOf(name, false)),
 );
 
-/** The options, as help lists them. */
-export const optionsText = (): string => Object.entries<OptionSpec>(OPTIONS).map(optionLine).join('\n');
+/** `crm --help` teaches one way to preview, to wait and to accept a finding. It only names these further ones. */
+const FURTHER: readonly string[] = [
+  'force',
+  'no',
+  'if-plan',
+  'no-interrupt',
+  'follow',
+  'rollback-on-failure',
+  'soak',
+  'probe',
+  'queue',
+] satisfies OptionName[];
+
+const linesOf = (isListed: (name: string) => boolean): string =>
+  Object.entries<OptionSpec>(OPTIONS)
+    .filter(([name]) => isListed(name))
+    .map(optionLine)
+    .join('\n');
+
+/** The options, as `help CommandLine` lists them. */
+export const optionsText = (): string => linesOf(() => true);
+
+export const briefHelp = (): string => `  crm [OPTIONS] [COMMAND ...]
+
+${linesOf((name) => !FURTHER.includes(name))}
+
+To preview a change, use --dry-run, or \`plan\` for staged edits. To wait for its result, use -w. If a finding refuses
+it, correct the mistake, or accept that finding with --override.
+
+\`crm help\` lists the commands, and \`crm help CommandLine\` explains these further options:
+  ${FURTHER.map((name) => `--${name}`).join(', ')}`;
 
 /**
  * The options before the command hold for the whole run; all later arguments are a line.
@@ -155,6 +186,7 @@ function interpret(args: Args<OptionName>): CommandLine {
     });
   return {
     options: {
+      yes: args.has('yes'),
       force: args.has('force'),
       overrides: args.values('override'),
       no: args.has('no'),
@@ -190,6 +222,7 @@ function interpret(args: Args<OptionName>): CommandLine {
 export type LineOptions = Partial<ShellOptions>;
 
 const FLAG_FIELDS = {
+  yes: 'yes',
   force: 'force',
   'dry-run': 'dryRun',
   wait: 'wait',

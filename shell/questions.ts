@@ -1,12 +1,14 @@
 import { unlessInterrupted } from './interruption.js';
-import type { Session } from './session.js';
+import type { Session, ShellOptions } from './session.js';
 import { isYesOrNo, yesOrNo } from './terminal/answers.js';
 
-/** Prompt for yes or no. --force and --no skip the prompt; without a terminal, the answer is no. */
+export const saysYes = ({ yes, force }: ShellOptions): boolean => yes === true || force;
+
+/** Prompt for yes or no. --yes, --force and --no skip the prompt; without a terminal, the answer is no. */
 export async function askYesOrNo(session: Session, question: string): Promise<boolean> {
   const subject = question.replace(/\?\s*$/, '');
-  if (session.options.force) {
-    session.say('info', `${subject} (y/N)? Y (--force)`);
+  if (saysYes(session.options)) {
+    session.say('info', `${subject} (y/N)? Y (${session.options.force ? '--force' : '--yes'})`);
     return true;
   }
   const { prompter } = session;
@@ -42,7 +44,7 @@ export async function choose<Word extends string>(
   }
 }
 
-/** `--force` and `--no` mean that no question is asked, and neither implies a choice. */
+/** `--yes` and `--no` mean that no question is asked, and neither implies a choice. */
 export function canChoose(session: Session): boolean {
-  return (session.prompter ?? session.console.prompt) !== undefined && !session.options.force && !session.options.no;
+  return (session.prompter ?? session.console.prompt) !== undefined && !saysYes(session.options) && !session.options.no;
 }

@@ -30,7 +30,7 @@ export const succeeded = (ok: boolean): CommandResult<never> | undefined => (ok 
 
 /** A failure for lack of confirmation. Unlike crmsh, this reports the reason to a script. */
 export const unconfirmed = ({ canAsk, command }: Session): CommandResult<never> =>
-  canAsk ? rejection('refused') : rejection('refused', `${command}: confirmation required: use --force`);
+  canAsk ? rejection('refused') : rejection('refused', `${command}: confirmation required: use --yes`);
 
 export const linesText = (lines: readonly unknown[]): string => lines.map((line) => `${line}\n`).join('');
 

@@ -37,6 +37,8 @@ export interface ShellOptions {
   readonly force: boolean;
   /** The codes of the findings to accept. */
   readonly overrides?: readonly string[];
+  /** Answer every question with yes. `force` does that too. */
+  readonly yes?: boolean;
   /** Answer every question with no. */
   readonly no: boolean;
   /** Commands change only copies of the CIBs, in memory. */

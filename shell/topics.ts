@@ -142,8 +142,8 @@ To let the node with the resources win a fencing race, if fencing-race-delay is 
 
 ${optionsText()}
 
-These also work anywhere in a line, and then apply to that line: --force, --dry-run, --wait, --if-plan, --no-interrupt,
---follow, --rollback-on-failure, --comment and -o FORMAT. A long option can be shortened.
+These also work anywhere in a line, and then apply to that line: --yes, --force, --dry-run, --wait, --if-plan,
+--no-interrupt, --follow, --rollback-on-failure, --comment and -o FORMAT. A long option can be shortened.
 
 With --host, the terminal, files, drafts and shadow copies are local, and everything about the cluster comes from that
 node. A command that needs to run on a node is refused, with the ssh line for it.

@@ -7,6 +7,7 @@ import { hasImpact, type Impact, isLongPlan } from '../../lib/editing/impact.js'
 import type { Reviewer } from '../../lib/editing/transaction.js';
 import type { CommitWords } from '../levels/commit-words.js';
 import { impactTextFor } from '../plan/impact-text.js';
+import { saysYes } from '../questions.js';
 import type { Session } from '../session.js';
 import { Consent, type Intent } from './consent.js';
 import { isHarmful, questionAbout } from './question.js';
@@ -17,7 +18,7 @@ export class Declined extends CibError {}
 export const cancelled = (): Declined => new Declined('ECANCELED', 'cancelled; nothing was changed');
 
 export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<CommitWords, 'force'>): boolean =>
-  canAsk && !force && !options.dryRun;
+  canAsk && !force && !options.yes && !options.dryRun;
 
 /** Somebody reads the plan of a command that has not asked for one. */
 export const isWatched = ({ audience }: Session): boolean => audience.isAtPrompt || audience.isOnTerminal;
@@ -69,7 +70,7 @@ export class UserReview implements Reviewer {
     const { intents, isShadow, needsConsent } = review;
     const isApproved = review.acceptsInterruption || options.ifPlan !== undefined;
     this.consent = new Consent(intents);
-    this.asks = !isApproved && (intents ? audience.isAtPrompt && !options.force : isInteractive(session, review));
+    this.asks = !isApproved && (intents ? audience.isAtPrompt && !saysYes(options) : isInteractive(session, review));
     this.question = (needsConsent && !options.dryRun) || (this.asks && !isShadow) ? review.question : undefined;
     const shows = intents ? !isApproved && isWatched(session) : this.asks;
     if (review.diff === 'show' && audience.isOnTerminal && !previews) this.merged = (merged) => this.showDiff(merged);
@@ -157,7 +158,8 @@ export class UserReview implements Reviewer {
     this.showHeld();
     this.question = undefined;
     this.refusing = undefined;
-    if (refusing && session.options.dryRun) throw await this.refusal(refusing);
+    // Only a user who has seen the findings can accept them by an answer.
+    if (refusing && (session.options.dryRun || session.options.yes)) throw await this.refusal(refusing);
     if (await session.ask(text)) return true;
     if (!refusing) throw cancelled();
     const isSingle = !session.canAsk && !session.answer && session.line === 0;

@@ -1,3 +1,4 @@
+import { saysYes } from '../questions.js';
 import type { Session } from '../session.js';
 import { type Draft, dropDraft, findDraft, saveDraft } from './draft.js';
 
@@ -17,7 +18,7 @@ const savedAt = ({ time }: Draft): string => `${new Date(time).toISOString().sli
 
 /** On a terminal, report an existing draft. It does not prompt, so that pasted commands keep running. */
 export async function reportSavedEdits(session: Session): Promise<void> {
-  if (!session.canAsk || session.options.force || session.options.no) return;
+  if (!session.canAsk || saysYes(session.options) || session.options.no) return;
   const draft = findDraft((await session.cib()).location, session.env);
   if (!draft) return;
   session.say(

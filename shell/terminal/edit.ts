@@ -5,6 +5,7 @@ import { withTemporaryDirectory } from '../../lib/os/fs/temporary.js';
 import { readPlainText } from '../../lib/os/fs/text.js';
 import { userCommand } from '../../lib/os/processes/user-command.js';
 import { scanWords } from '../grammar/words.js';
+import { saysYes } from '../questions.js';
 import type { Session } from '../session.js';
 
 /**
@@ -52,6 +53,6 @@ export async function openEditor(session: Session, file: string, line?: number):
   return false;
 }
 
-/** Always false with `--force`, whose automatic yes would reopen the editor endlessly. */
+/** Always false with `--yes`, whose automatic yes would reopen the editor endlessly. */
 export const wantsToEditAgain = async (session: Session): Promise<boolean> =>
-  !session.options.force && (await session.ask('Edit or discard changes (yes to edit, no to discard)?'));
+  !saysYes(session.options) && (await session.ask('Edit or discard changes (yes to edit, no to discard)?'));

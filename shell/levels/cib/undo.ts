@@ -5,6 +5,7 @@ import { committingCib } from '../../change/immediate.js';
 import { isWatched } from '../../change/review.js';
 import { optional, sequence, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
+import { saysYes } from '../../questions.js';
 import type { Session } from '../../session.js';
 import { withCommitWords } from '../commit-words.js';
 import { secretNames } from '../secrets.js';
@@ -52,8 +53,8 @@ async function lastChange(session: Session): Promise<{ revision: string; title: 
       'warning',
       `${revision} is itself an undo, so this redoes the change that it reverted; to go further back, name a revision from \`cib log\``,
     );
-  // Even with --force, never pick the last change unconfirmed: another user may just have committed a newer one.
-  if (isWatched(session) && !session.answer && (session.canAsk || session.previews) && !session.options.force)
+  // Even with --yes, never pick the last change unconfirmed: another user may just have committed a newer one.
+  if (isWatched(session) && !session.answer && (session.canAsk || session.previews) && !saysYes(session.options))
     return { revision, title };
   throw new CibError('EINVAL', `expected a revision from \`cib log\`; the last change is ${title}`);
 }

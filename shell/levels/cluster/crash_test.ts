@@ -63,7 +63,7 @@ export const CRASH_TEST = command({
     if (options.fence === undefined && isLab(session.env)) {
       throw new CibError('ENOTSUP', "not available in a lab: use 'crm lab kill', 'freeze' or 'cut'");
     }
-    // A script needs --force anyway, so that does not override this.
+    // A script needs --yes or --force anyway, so that does not override this.
     await refuseWithCopy(session.env, 'crm', 'crash a live node');
     const services = servicesBy(await session.runner());
     for (const service of ['corosync', 'pacemaker', ...(kill === 'sbd' ? ['sbd'] : [])]) {

@@ -11,6 +11,7 @@ import { servicesBy } from '../../../lib/os/processes/services.js';
 import { shellLine } from '../../../lib/os/processes/shell-line.js';
 import { withOwnInterruption } from '../../interruption.js';
 import type { Preferences } from '../../preferences/preferences.js';
+import { saysYes } from '../../questions.js';
 import type { Session } from '../../session.js';
 import { loginsIn } from '../../ssh.js';
 
@@ -34,7 +35,7 @@ export async function setupFor(session: Session, options: SetupOptions): Promise
   const { quiet, inLab, dryRun = false, sharesConnection = false } = options;
   const yes = options.yes || dryRun;
   const requireConfirmation = (): void => {
-    if (yes || session.canAsk || session.options.force) return;
+    if (yes || session.canAsk || saysYes(session.options)) return;
     throw new CibError('ENOTSUP', 'No pseudo-tty detected! Use -t option to ssh if calling remotely.', {}, [
       'Confirmation requires a terminal: use --yes',
     ]);

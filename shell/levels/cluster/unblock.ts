@@ -27,7 +27,7 @@ export const UNBLOCK = command({
       members: () => votersIn(readConfiguration(session.env)).map(({ id, name }) => ({ id: String(id), name })),
       async confirm(missing) {
         const warning = `Resources can run twice unless these nodes are powered off: ${missing.join(', ')}. If you then change the configuration, any later changes on them will be dropped`;
-        if (options.yes || session.options.force || (await session.ask(`${warning}. Continue?`))) return;
+        if (options.yes || (await session.ask(`${warning}. Continue?`))) return;
         throw new CibError('EPERM', `${warning}. Check that, and then add --yes`);
       },
       cib: () => session.cib(),

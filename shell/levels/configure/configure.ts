@@ -1,6 +1,7 @@
 import { CibError } from '../../../cib/result/error.js';
 import { commitNothing } from '../../change/commit.js';
 import { reportingOf } from '../../change/options.js';
+import { saysYes } from '../../questions.js';
 import type { Session } from '../../session.js';
 import { level } from '../define.js';
 import { AUDIT } from '../root/audit.js';
@@ -140,7 +141,7 @@ async function leave(session: Session, isSingleCommand: boolean, acceptsInterrup
   let ok = true;
   if (session.openWorkspace?.isChanged) {
     const shouldAsk = !isSingleCommand && session.canAsk;
-    if (session.commitWithheld && (!shouldAsk || session.options.force)) {
+    if (session.commitWithheld && (!shouldAsk || saysYes(session.options))) {
       ok = session.commitWithheld !== 'failed';
       const problem = `the staged edits were not committed, because \`commit\` ${session.commitWithheld}`;
       if (!ok) session.answer?.failWith('refused');

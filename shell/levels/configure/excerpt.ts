@@ -74,10 +74,11 @@ export async function excerptOf(
               session.say('warning', `this edit also ${verb}s ${subject}, which the text does not show`);
             return unlessForced(session)([], warnings);
           }
-          unlessForced(session)(session.canAsk ? errors : withForceAdvice(errors), warnings);
+          unlessForced(session)(session.canAsk || session.options.no ? errors : withAdvice(errors), warnings);
         });
       } catch (error) {
-        if (effects.length === 0 || !session.canAsk || !(await session.ask(questionAbout(effects)))) throw error;
+        const mayAccept = session.canAsk || session.options.yes;
+        if (effects.length === 0 || !mayAccept || !(await session.ask(questionAbout(effects)))) throw error;
         await stage(changed, () => () => undefined);
       }
     },
@@ -98,10 +99,10 @@ function replacesResource(
   );
 }
 
-function withForceAdvice(errors: readonly CibError[]): readonly CibError[] {
+function withAdvice(errors: readonly CibError[]): readonly CibError[] {
   const last = errors.at(-1);
   if (!(last instanceof UnshownEffect)) return errors;
-  const advice = 'to accept these changes outside the text, run crm with --force';
+  const advice = 'to accept these changes outside the text, run crm with --yes';
   return errors.with(-1, new CibError(last.code, last.message, last.place, [advice]));
 }
 

@@ -10,6 +10,7 @@ import { operate } from '../../change/immediate.js';
 import { optional } from '../../grammar/argument.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
+import { saysYes } from '../../questions.js';
 import { failure, rejection, remarks, unconfirmed } from '../../result.js';
 import type { Session } from '../../session.js';
 import { node } from '../arguments.js';
@@ -85,7 +86,7 @@ async function withPlan(
   const { force, follow } = session.options;
   const isDryRun = question === undefined;
   // A forced command may be an emergency.
-  const isNeeded = isDryRun || (force ? follow : session.canAsk);
+  const isNeeded = isDryRun || (saysYes(session.options) ? follow : session.canAsk);
   const plan = isNeeded ? showNodePlan(session, await nodePlan(session, command), isDryRun) : undefined;
   if (isDryRun) return remarks('Dry run: nothing was changed');
   if (!force && !(await session.ask(question))) return unconfirmed(session);
@@ -110,12 +111,12 @@ async function cleanUpNode(session: Session, name: string, isDryRun: boolean): R
 export const CLEARSTATE = command({
   name: 'clearstate',
   summary: 'Confirm that a node is down, and clear its state',
-  help: 'Use only for a node that is powered off but could not be fenced. If it is still running, data can be lost. It shows what would start elsewhere, and asks; a script needs --force. For an online node, it only cleans up the resources.',
+  help: 'Use only for a node that is powered off but could not be fenced. If it is still running, data can be lost. It shows what would start elsewhere, and asks; a script needs --yes. For an online node, it only cleans up the resources.',
   effect: operatesUnlessDry,
   grammar: optionsAnd(PLAN_OPTIONS, optional(node)),
   async run({ options: { dryRun }, input: given }, session) {
     const name = await nodeName(session, given);
-    if (!dryRun && !session.options.force && !session.canAsk) return unconfirmed(session);
+    if (!dryRun && !saysYes(session.options) && !session.canAsk) return unconfirmed(session);
     const cib = await wholeCib(session);
     if (!nodeNamed(cib, name)) {
       throw new CibError('ENXIO', `Node '${name}' not found in CIB`);
@@ -161,7 +162,7 @@ const isRemote = (node: Element): boolean => ['remote', 'guest'].includes(node.g
 export const FENCE = command({
   name: 'fence',
   summary: 'Fence a node',
-  help: 'Its resources are then recovered on other nodes. Returns once the fencing is requested; `crm --follow` waits for it. Requires a running fence device. Shows the plan and asks on a terminal; otherwise --force is required.',
+  help: 'Its resources are then recovered on other nodes. Returns once the fencing is requested; `crm --follow` waits for it. Requires a running fence device. Shows the plan and asks on a terminal; otherwise --yes is required.',
   effect: operatesUnlessDry,
   grammar: optionsAnd(PLAN_OPTIONS, node),
   async run({ options: { dryRun }, input: given }, session) {

@@ -76,7 +76,7 @@ async function warnOfOverrides(
   const kept = owners.flatMap((owner) => membersWith(owner, name)).filter(hasOtherValue);
   if (kept.length === 0 || (await session.preferences()).get('core.manage_children') !== 'ask') return;
   const members = [...new Set(kept)].map(({ id }) => id).join(', ');
-  session.say('warning', `to remove ${name} from ${members}, repeat the command with --force`);
+  session.say('warning', `to remove ${name} from ${members}, repeat the command with --yes`);
 }
 
 async function setOne(session: Session, workspace: Workspace, given: string, assignment: Assignment): Promise<void> {

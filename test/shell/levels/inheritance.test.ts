@@ -95,7 +95,7 @@ t.test('a member that defeats the stop of its group is named with the remedy', a
   );
   const { run, output, saved } = clusterBench(t.testdir(), { cib });
   t.ok(await run('resource stop wiki'));
-  t.match(output(), /\nWARNING: to remove target-role from wiki-ip, repeat the command with --force\n$/);
+  t.match(output(), /\nWARNING: to remove target-role from wiki-ip, repeat the command with --yes\n$/);
   await run('resource why wiki');
   t.match(output(), 'target-role of wiki is Stopped, but wiki-ip overrides it with Started');
   t.ok(await run('resource stop wiki --force'));

@@ -47,7 +47,7 @@ ADDITIONAL = re.compile("|".join([
     r"WARNING: \w+: unknown attribute 'm0'",
     # The command succeeds, but another setting keeps its value from taking effect.
     r"WARNING: (maintenance|target-role) of \w+ is overridden by \S+ in set .*",
-    r"WARNING: to remove (maintenance|target-role) from [\w, ]+, repeat the command with --force",
+    r"WARNING: to remove (maintenance|target-role) from [\w, ]+, repeat the command with --yes",
     # A deletion also changes what applies to a resource that the command does not name.
     r"WARNING: (\d+: )?side effect on [\w, ]+: (target-role=\w+|colocation \w+|order \w+) no longer applies",
 ]))

@@ -70,7 +70,7 @@ export const NODE_ROWS: LevelRows = {
       {
         run: 'node clearstate beta',
         fails: true,
-        prints: 'ERROR: node.clearstate: confirmation required: use --force\n',
+        prints: 'ERROR: node.clearstate: confirmation required: use --yes\n',
       },
       {
         run: 'node clearstate alpha',
