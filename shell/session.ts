@@ -6,7 +6,7 @@ import type { CibClient } from '../lib/clients/cib/client.js';
 import { forced } from '../lib/clients/cib/forced.js';
 import { obscuredNames } from '../lib/command/crm-conf.js';
 import { type Daemons, localDaemons, NO_DAEMONS, refuseOutside } from '../lib/command/daemons.js';
-import { withOverrides } from '../lib/command/override.js';
+import { mayLackQuorum, withOverrides } from '../lib/command/override.js';
 import type { Workspace } from '../lib/editing/workspace.js';
 import type { SetupContext, ToolRun } from '../lib/hosts/context.js';
 import type { Login, Runner } from '../lib/hosts/runner.js';
@@ -231,7 +231,7 @@ export class Session extends SessionOutput implements SetupContext {
       this.client = undefined;
       throw error;
     });
-    return this.options.force ? forced(await this.client) : this.client;
+    return mayLackQuorum(this.options.force, this.gateEnv) ? forced(await this.client) : this.client;
   }
 
   /** The CIB that an environment names, or in a dry run its copy. */

@@ -17,7 +17,7 @@ import { type CommandResult, command } from '../lib/command/command.js';
 import type { Context } from '../lib/command/context.js';
 import { configuredSecrets } from '../lib/command/crm-conf.js';
 import { lastWins } from '../lib/command/exclusive.js';
-import { overrideOf, overrideOption } from '../lib/command/override.js';
+import { mayLackQuorum, overrideOf, overrideOption } from '../lib/command/override.js';
 import { quoteWords } from '../lib/command/quote.js';
 import type { Verification } from '../lib/editing/checks.js';
 import { EXIT_CHANGES, hasImpact, type Impact, impactText } from '../lib/editing/impact.js';
@@ -142,7 +142,7 @@ class Run {
       throw prefixed('Could not connect to CIB', error);
     }
     try {
-      return await use(this.args.has('force') ? forced(client) : client);
+      return await use(mayLackQuorum(isForced(this.args), env) ? forced(client) : client);
     } finally {
       await client.close();
     }

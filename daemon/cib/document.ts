@@ -67,7 +67,7 @@ const MAX_USER_CIB_LENGTH = 64 * 1024 * 1024;
 const LAST_WRITTEN = / cib-last-written="[^"]*"/;
 
 const NO_QUORUM =
-  'This partition has no quorum: change the configuration in the partition that has quorum, or use --force';
+  'This partition has no quorum: change the configuration in the partition that has quorum, or use --override no-quorum (or CIB_override=no-quorum)';
 
 const NO_LINEAGE: Lineage = { lastChanges: {} };
 

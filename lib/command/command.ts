@@ -53,6 +53,8 @@ export interface Command<Value = unknown, Options extends OptionTable = OptionTa
   readonly script?: { readonly misuse: ExitName };
   /** The options with which it changes the configuration: a shadow copy then counts as edited, even if it fails. */
   readonly edits?: readonly string[];
+  /** Whether these arguments need `--force`. That then overrides nothing. */
+  requiresForce?(args: Args<keyof Options & string>): boolean;
   /** The options or subcommands with which it changes the live cluster, even if a shadow copy or file is in use. */
   readonly actsLive?: readonly string[];
   /** Its result is data, always or with these options or subcommands, and so is not searched for secrets. */

@@ -9,6 +9,13 @@ export const overrideOption = (group?: string): OptionSpec => value('CODE', OVER
 
 export const overridesIn = (env: Environment): string[] => env['CIB_override']?.match(/[^\s,]+/g) ?? [];
 
+/** The override that is no finding. */
+export const NO_QUORUM = 'no-quorum';
+
+/** @param isForced by a `--force` that the user has chosen, as opposed to one that the command requires */
+export const mayLackQuorum = (isForced: boolean, env: Environment): boolean =>
+  isForced || overridesIn(env).includes(NO_QUORUM);
+
 export const withOverrides = (env: Environment, codes: readonly string[] = []): Environment =>
   codes.length === 0 ? env : { ...env, CIB_override: [...overridesIn(env), ...codes].join(',') };
 

@@ -6,7 +6,7 @@ import { type Args, OptionError, parseArgs, UsageError } from '../os/arguments/p
 import type { Command, CommandResult, Format } from './command.js';
 import type { Context, LogLevel } from './context.js';
 import { allOptions, helpText } from './help.js';
-import { withOverrides } from './override.js';
+import { mayLackQuorum, withOverrides } from './override.js';
 import { renderText } from './render.js';
 import { reportSuccess } from './success.js';
 import { suggest } from './suggest.js';
@@ -93,7 +93,7 @@ export async function runCommand(
   for (const text of deprecations) context.warn(text);
   if (args.has('override')) Object.assign(context, { env: withOverrides(context.env, args.values('override')) });
   // Resource agents expect their writes to succeed without quorum, as they do on Pacemaker.
-  if (args.has('force') || context.env['OCF_RESOURCE_INSTANCE']) {
+  if (mayLackQuorum(isForced(command, args), context.env) || context.env['OCF_RESOURCE_INSTANCE']) {
     const open = context.cib.bind(context);
     context.cib = async (variables) => forced(await open(variables));
   }
@@ -143,6 +143,8 @@ function collectWarnings(context: Context): Iterable<string> {
   };
   return warnings;
 }
+
+const isForced = (command: Command, args: Args<string>): boolean => args.has('force') && !command.requiresForce?.(args);
 
 async function noteUseOfCopy(
   { edits, actsLive }: Pick<Command, 'edits' | 'actsLive'>,

@@ -9,17 +9,16 @@ t.test('it answers a question', async (t) => {
 });
 
 t.test('it accepts no finding', async (t) => {
-  const mistake = 'configure primitive a Dummy meta is-managed=flase';
+  const mistake = 'primitive a Dummy meta is-managed=flase';
   for (const [option, isWritten] of [
     ['--yes', false],
     ['--force', true],
     ['--yes --force', true],
   ] as const) {
-    const { run, output, session } = bench(t.testdir(), { answers: [] });
-    await run(mistake, `configure commit ${option}`);
-    session.dropWorkspace();
+    const { run, output, saved } = bench(t.testdir());
+    await run('configure', mistake, `commit ${option}`);
     const said = output();
-    t.equal(await run('configure show a'), isWritten, option);
+    t.equal(saved().includes('flase'), isWritten, option);
     if (!isWritten) t.match(said, '--override');
   }
 });

@@ -22,7 +22,7 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Ci
     throw new UsageError(`non-option ARGV-elements: ${args.positional.join(' ')}\n\n${helpText(cibadmin, 'main')}`);
   }
 
-  const name = args.last(...(Object.keys(COMMANDS) as CommandName[]))?.name ?? 'query';
+  const name = commandIn(args);
   const { unsafe, needsInput, takesXpath, operation }: CibCommand = COMMANDS[name];
   if (unsafe && !args.has('force')) return { exit: 'UNSAFE', errors: [`${context.program}: ${UNSAFE}`] };
   const user = args.value('user');
@@ -46,6 +46,9 @@ async function run(args: Args<Name>, context: Context): Promise<CommandResult<Ci
   return call.run(input, (root) => access.showAccess(root, user as string, accessRendering));
 }
 
+const commandIn = (args: Args<Name>): CommandName =>
+  args.last(...(Object.keys(COMMANDS) as CommandName[]))?.name ?? 'query';
+
 /** Loads the XML parser lazily, because a query only passes text through. */
 async function readInput(args: Args<Name>, context: Context, orXpath: boolean): Promise<Element | undefined> {
   const input = await import('./input.js');
@@ -63,6 +66,7 @@ export const cibadmin = command<CibadminOutput, typeof OPTIONS>({
   name: 'cibadmin',
   printsData: true,
   edits: ['upgrade', 'erase', 'create', 'modify', 'patch', 'replace', 'delete', 'delete-all'],
+  requiresForce: (args) => (COMMANDS[commandIn(args)] as CibCommand).unsafe === true,
   ignored: (args) => [
     ...lastWins(args, Object.keys(COMMANDS)),
     ...firstListedWins(args, ['xml-file', 'xml-text', 'xml-pipe']),

@@ -1,6 +1,6 @@
 /** The gate: which findings refuse a change, and what accepts them. See docs/design/transaction.md. */
 import { CibError } from '../../../cib/result/error.js';
-import { overridesIn } from '../../command/override.js';
+import { NO_QUORUM, overridesIn } from '../../command/override.js';
 import { unknownIdText } from '../../command/suggest.js';
 import type { Environment } from '../../os/environment.js';
 import { CODES, type FindingCode } from './codes.js';
@@ -59,7 +59,7 @@ export interface GatePolicy {
 export const isOverridden = (code: FindingCode, env: Environment): boolean => overridesIn(env).includes(code);
 
 export function overrideProblem(env: Environment): string | undefined {
-  const unknown = overridesIn(env).find((code) => !Object.hasOwn(CODES, code));
+  const unknown = overridesIn(env).find((code) => code !== NO_QUORUM && !Object.hasOwn(CODES, code));
   return unknown && `--override: ${unknownIdText(['finding'], unknown, Object.keys(CODES))}`;
 }
 

@@ -7,7 +7,7 @@ import type { CibClient } from '../../../lib/clients/cib/client.js';
 import { forced } from '../../../lib/clients/cib/forced.js';
 import type { Context } from '../../../lib/command/context.js';
 import { NO_DAEMONS } from '../../../lib/command/daemons.js';
-import { withOverrides } from '../../../lib/command/override.js';
+import { mayLackQuorum, withOverrides } from '../../../lib/command/override.js';
 import type { Claim } from '../../../lib/editing/journal.js';
 import type { TemporaryConstraints } from '../../../lib/editing/operations.js';
 import type { TransactionSettings } from '../../../lib/editing/transaction.js';
@@ -131,7 +131,7 @@ export class PcsContext {
       : import('../../../lib/clients/cib/open.js')
           .then(({ openCib }) => openCib(this.env, 'pcs', this.world.log))
           .then((client) => this.world.watched?.(client) ?? client);
-    return this.has('force') ? this.client.then(forced) : this.client;
+    return mayLackQuorum(this.has('force'), this.env) ? this.client.then(forced) : this.client;
   }
 
   /** Open the configuration for reading and editing; `commit` writes it. */
