@@ -1,5 +1,5 @@
 import { CibError, fromFileError } from '../cib/result/error.js';
-import { liveNotice } from '../lib/command/live-notice.js';
+import { admitLiveAction } from '../lib/command/live-notice.js';
 import { reportSuccess } from '../lib/command/success.js';
 import { clusterNode } from '../lib/os/cluster-node.js';
 import { admit } from './admit.js';
@@ -128,7 +128,7 @@ async function prepare(session: Session, command: Command, effect: Effect): Prom
     await (await import('./preferences/saved-force.js')).warnOfSavedForce(session);
   const notice =
     effect === 'acts' || (effect === 'inspects' && ownDryRunOf(command))
-      ? await liveNotice(session.env, 'crm')
+      ? await admitLiveAction(session.env, 'crm')
       : undefined;
   if (notice !== undefined) session.say('warning', notice);
   if (command.readsStatus && session.env['CIB_shadow'])

@@ -14,10 +14,10 @@ import { effectOfLine, type Target, targetOf } from './target.js';
 const at = ({ code, message, details }: CibError, place: string): CibError =>
   new CibError(code, `${place}: ${message}`, {}, details);
 
-/** Whether the later lines depend on the copies or options that this one writes. */
+/** Whether the later lines depend on the copies that this one writes. */
 function hidesRest(session: Session, target: Target, isRefused: boolean): boolean {
   const { name } = target.levels.at(-1) ?? session.level;
-  return isRefused && (name === 'cib' || name === 'options');
+  return isRefused && name === 'cib';
 }
 
 /**

@@ -93,6 +93,11 @@ export const attrdUpdater = command({
   name: 'attrd_updater',
   printsData: ['query'],
   actsLive: ['update', 'update-both', 'update-delay', 'delete', 'refresh'],
+  // Rules read public attributes. An agent that is run by hand inherits the user's copy.
+  liveHarm: (args, env) =>
+    args.has('private') || args.has('refresh') || env['OCF_RESOURCE_INSTANCE']
+      ? undefined
+      : { act: 'change an attribute of a live node' },
   ignored: (args) => [...lastWins(args, COMMANDS), ...lastWins(args, ['name']), ...lastWins(args, ['node'])],
   summary: 'query and update node attributes through the attribute manager',
   formats: ['text', 'xml', 'json', 'none'],

@@ -3,6 +3,7 @@ import type { Element } from '../../cib/xml/element.js';
 import type { HelpGroup, OptionTable, ValueKind } from '../os/arguments/option.js';
 import type { Args } from '../os/arguments/parse.js';
 import type { Context, LogLevel } from './context.js';
+import type { LiveHarm } from './live-notice.js';
 
 export type Format = 'text' | 'xml' | 'json' | 'html' | 'console' | 'none';
 
@@ -57,6 +58,8 @@ export interface Command<Value = unknown, Options extends OptionTable = OptionTa
   requiresForce?(args: Args<keyof Options & string>): boolean;
   /** The options or subcommands with which it changes the live cluster, even if a shadow copy or file is in use. */
   readonly actsLive?: readonly string[];
+  /** How these arguments could stop a live service, if they could. */
+  liveHarm?(args: Args<keyof Options & string>, env: Context['env']): LiveHarm | undefined;
   /** Its result is data, always or with these options or subcommands, and so is not searched for secrets. */
   readonly printsData?: true | readonly string[];
   /** A warning for each given option that another one leaves without effect: see `exclusive.ts`. */

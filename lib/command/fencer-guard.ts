@@ -9,7 +9,7 @@ import type { Fencer } from '../clients/fencer/fencer.js';
 import { withClient } from '../clients/with-client.js';
 import { clusterNode } from '../os/cluster-node.js';
 import type { Environment } from '../os/environment.js';
-import { refuseWithCopy } from './live-notice.js';
+import { admitLiveAction } from './live-notice.js';
 import { overridesIn } from './override.js';
 import { unknownIdText } from './suggest.js';
 
@@ -60,8 +60,8 @@ export async function checkConfirmation(env: Environment, program: string, targe
 }
 
 /** @throws CibError `EPERM` if the user works on a copy of the CIB */
-export const refuseOnCopy = (env: ClientEnvironment, program: string, target: string): Promise<void> =>
-  refuseWithCopy(env, program, `act on the live node ${target}`, '--force');
+export const refuseOnCopy = (env: ClientEnvironment, program: string, target: string): Promise<unknown> =>
+  admitLiveAction(env, program, { act: `act on the live node ${target}`, force: '--force' });
 
 /** Its `fence` throws CibError `EPERM` for a request that is probably a mistake. */
 export const guardedFencer = (fencer: Fencer, env: ClientEnvironment, program: string): Fencer => ({

@@ -14,26 +14,27 @@ export async function copyInUse(env: ClientEnvironment, program: string): Promis
   return live && `CIB file ${env.CIB_file}`;
 }
 
-/** The warning for a command that acts on daemons, agents or hosts although the user works on a copy of the CIB. */
-export async function liveNotice(env: ClientEnvironment, program: string): Promise<string | undefined> {
-  const copy = await copyInUse(env, program);
-  return copy && `${copy} is in use, but this command acts on the live cluster`;
+/** What a command does to the live cluster that can stop a service. */
+export interface LiveHarm {
+  /** Such as `stop the live node n1`. */
+  readonly act: string;
+  /** The options that accept it, if any do, and whether they are given. */
+  readonly force?: string;
+  readonly isForced?: boolean;
 }
 
 /**
- * A user who works on a copy probably means to rehearse.
- * @param act such as `stop the live node n1`
- * @param force the options that override the refusal, if any do
- * @throws CibError `EPERM` if a copy is in use
+ * Decides on a command that acts on daemons, agents or hosts. A user who works on a copy probably means to rehearse.
+ * @returns the warning, if a copy is in use
+ * @throws CibError `EPERM` instead, if the command could stop a service
  */
-export async function refuseWithCopy(
+export async function admitLiveAction(
   env: ClientEnvironment,
   program: string,
-  act: string,
-  force?: string,
-): Promise<void> {
+  harm?: LiveHarm,
+): Promise<string | undefined> {
   const copy = await copyInUse(env, program);
-  if (!copy) return;
-  const remedy = `select the live CIB first${force ? `, or use ${force} to override` : ''}`;
-  throw new CibError('EPERM', `${copy} is in use, but this would ${act}; nothing was changed (${remedy})`);
+  if (!copy || !harm || harm.isForced) return copy && `${copy} is in use, but this command acts on the live cluster`;
+  const remedy = `select the live CIB first${harm.force ? `, or use ${harm.force} to override` : ''}`;
+  throw new CibError('EPERM', `${copy} is in use, but this would ${harm.act}; nothing was changed (${remedy})`);
 }

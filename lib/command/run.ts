@@ -97,7 +97,6 @@ export async function runCommand(
     const open = context.cib.bind(context);
     context.cib = async (variables) => forced(await open(variables));
   }
-  if (context.env['CIB_shadow'] || context.env['CIB_file']) await noteUseOfCopy(command, args, context);
   try {
     if (to !== '-') streams.redirect(to, format);
   } catch (error) {
@@ -147,7 +146,7 @@ function collectWarnings(context: Context): Iterable<string> {
 const isForced = (command: Command, args: Args<string>): boolean => args.has('force') && !command.requiresForce?.(args);
 
 async function noteUseOfCopy(
-  { edits, actsLive }: Pick<Command, 'edits' | 'actsLive'>,
+  { edits, actsLive, liveHarm }: Pick<Command, 'edits' | 'actsLive' | 'liveHarm'>,
   args: Args<string>,
   { env, program, warn }: Context,
 ): Promise<void> {
@@ -155,7 +154,7 @@ async function noteUseOfCopy(
     (await import('../clients/cib/shadow.js')).markEditAttempt(env);
   }
   if (!actsLive?.some((name) => args.has(name) || args.positional[0] === name)) return;
-  const notice = await (await import('./live-notice.js')).liveNotice(env, program);
+  const notice = await (await import('./live-notice.js')).admitLiveAction(env, program, liveHarm?.(args, env));
   if (notice !== undefined) warn(`warning: ${notice}\n`);
 }
 
@@ -178,6 +177,7 @@ function reportScriptUsageError(command: Command, message: string, streams: Stre
 
 async function outcomeOf(command: Command, args: Args, context: Context): Promise<CommandResult<unknown>> {
   try {
+    if (context.env['CIB_shadow'] || context.env['CIB_file']) await noteUseOfCopy(command, args, context);
     return await command.run(args, context);
   } catch (error) {
     if (error instanceof UsageError && !command.script)

@@ -7,6 +7,10 @@ export const crmResource = command<Report, typeof OPTIONS>({
   name: 'crm_resource',
   printsData: ['get-parameter', 'query-xml', 'query-xml-raw'],
   actsLive: ['force-start', 'force-stop', 'force-promote', 'force-demote'],
+  liveHarm: (args) =>
+    args.has('force-start')
+      ? undefined
+      : { act: 'stop a live resource or change its role', force: '--force', isForced: args.has('force') },
   edits: ['set-parameter', 'delete-parameter', 'move', 'ban', 'clear', 'delete'],
   ignored: ignoredOptions,
   summary: 'query and manage resources and resource agents',

@@ -1,5 +1,5 @@
 import { CibError } from '../../cib/result/error.js';
-import { liveNotice } from '../../lib/command/live-notice.js';
+import { admitLiveAction } from '../../lib/command/live-notice.js';
 import { MaskedProgram } from '../../lib/command/masked-program.js';
 import type { MakeContext, Streams } from '../../lib/command/run.js';
 import { reportSuccess } from '../../lib/command/success.js';
@@ -111,7 +111,7 @@ async function noteEditAttempt({ command, path }: Route, context: PcsContext): P
 async function prepare(route: Route, context: PcsContext): Promise<readonly string[]> {
   await noteEditAttempt(route, context);
   // `-f` needs no warning, because the command then fails or skips its live steps.
-  const notice = route.actsLive && context.isLive ? await liveNotice(context.env, 'pcs') : undefined;
+  const notice = route.actsLive && context.isLive ? await admitLiveAction(context.env, 'pcs') : undefined;
   if (notice !== undefined) context.reports.warning(notice);
   return withActualIds(route.path, route.words, context);
 }

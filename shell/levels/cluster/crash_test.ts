@@ -1,6 +1,6 @@
 import { CibError } from '../../../cib/result/error.js';
 import { controllerNodeName } from '../../../lib/command/daemons.js';
-import { refuseWithCopy } from '../../../lib/command/live-notice.js';
+import { admitLiveAction } from '../../../lib/command/live-notice.js';
 import { nodeSections } from '../../../lib/hosts/corosync/edit.js';
 import { readConfiguration } from '../../../lib/hosts/corosync/file.js';
 import { labelsOf } from '../../../lib/hosts/corosync/nodes.js';
@@ -64,7 +64,7 @@ export const CRASH_TEST = command({
       throw new CibError('ENOTSUP', "not available in a lab: use 'crm lab kill', 'freeze' or 'cut'");
     }
     // A script needs --yes or --force anyway, so that does not override this.
-    await refuseWithCopy(session.env, 'crm', 'crash a live node');
+    await admitLiveAction(session.env, 'crm', { act: 'crash a live node' });
     const services = servicesBy(await session.runner());
     for (const service of ['corosync', 'pacemaker', ...(kill === 'sbd' ? ['sbd'] : [])]) {
       if (!(await isActive(services, undefined, service))) {

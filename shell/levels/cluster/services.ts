@@ -1,6 +1,6 @@
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import { CIB_DIRECTORY, CIB_FILE } from '../../../cib/store/disk.js';
-import { refuseWithCopy } from '../../../lib/command/live-notice.js';
+import { admitLiveAction } from '../../../lib/command/live-notice.js';
 import { parseLeniently } from '../../../lib/corosync/document.js';
 import { QDEVICE, type Unit, unitsToStart, unitsToStop } from '../../../lib/corosync/stack.js';
 import { runOperation, type Step, waitUntil } from '../../../lib/hosts/driver.js';
@@ -177,7 +177,10 @@ async function stop(session: Session, run: NodeRun, kind: 'stop' | 'restart' = '
     return units.length > 0;
   });
   if (pending.length > 0 && !setup.isForced && !setup.isDryRun)
-    await refuseWithCopy(session.env, 'crm', `${kind} the live cluster on ${pending.join(', ')}`, '--force');
+    await admitLiveAction(session.env, 'crm', {
+      act: `${kind} the live cluster on ${pending.join(', ')}`,
+      force: '--force',
+    });
   if (!setup.isForced) await waitForDc(run);
   const { commandOnHosts, followingStop, reviewStop } = await import('./stop-plan.js');
   const command = commandOnHosts(session, kind, pending);

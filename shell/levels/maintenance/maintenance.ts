@@ -4,6 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { clusterOptions, overridesOf, plainPairs, resourceView } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
+import { admitLiveAction } from '../../../lib/command/live-notice.js';
 import { define, isImplied } from '../../../lib/editing/edits.js';
 import { Configuration } from '../../../lib/editing/workspace.js';
 import { list, maybe, number, object, oneOf, text, type ValueOf } from '../../../lib/shape/shape.js';
@@ -150,7 +151,10 @@ const ACTION = command({
     const found = workspace.findResource(id);
     if (!found) throw new CibError('ENXIO', `Resource not found: ${id}`);
     if (found.kind.section !== 'resources') throw new CibError('EINVAL', `Not a resource: ${id}`);
-    if (!session.options.force) await checkInMaintenance(session, workspace.cib, id);
+    const { force } = session.options;
+    if (!STATELESS_ACTIONS.has(action))
+      await admitLiveAction(session.env, 'crm', { act: `${action} the live ${id}`, force: '--force', isForced: force });
+    if (!force) await checkInMaintenance(session, workspace.cib, id);
     const { runAction } = await import('./action.js');
     if (ssh !== undefined && !LOCAL_ACTIONS.has(action)) {
       const members = workspace.ofKind('node').filter(({ element }) => element.get('type') !== 'remote');

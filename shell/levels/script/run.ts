@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ignoreCibError } from '../../../cib/result/error.js';
-import { liveNotice } from '../../../lib/command/live-notice.js';
+import { admitLiveAction } from '../../../lib/command/live-notice.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
 import { parseAssignments } from '../../cluster-scripts/parameters.js';
 import { recordedProgress, SCRIPT_RUN, type ScriptRun, textProgress } from '../../cluster-scripts/progress.js';
@@ -45,7 +45,7 @@ export async function scriptHostOf(session: Session): Promise<ScriptHost> {
     helpers: join(preferences.get('path.sharedir'), 'utils'),
     isRoot: process.getuid?.() === 0,
     async announceLiveActions() {
-      const notice = await liveNotice(session.env, 'crm');
+      const notice = await admitLiveAction(session.env, 'crm');
       if (notice !== undefined) session.say('warning', notice);
     },
   };

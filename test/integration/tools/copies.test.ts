@@ -44,9 +44,14 @@ const REFUSED = [
   'pcs stonith fence node1',
   'pcs stonith confirm node1 --force',
   'stonith_admin --reboot node1',
+  'attrd_updater -n standby -U on',
+  'crm_resource --force-stop -r a',
+  'pcs resource debug-stop a',
+  'crm maintenance action a stop',
 ];
 const ANNOUNCED = [
-  'attrd_updater -n k -U 3',
+  'attrd_updater -n k -U 3 --private',
+  'OCF_RESOURCE_INSTANCE=a attrd_updater -n j -U 3',
   'stonith_admin --history node1 --cleanup',
   'crm_node --force -R other',
   'crm_resource --force-start -r a',

@@ -1,4 +1,4 @@
-import { refuseWithCopy } from '../../../lib/command/live-notice.js';
+import { admitLiveAction } from '../../../lib/command/live-notice.js';
 import type { PcsContext } from './context.js';
 
 /**
@@ -22,6 +22,6 @@ export const isForcedBeyondYes = (context: PcsContext): boolean => context.has('
  * @throws CibError if `CIB_shadow` or `CIB_file` selects a copy, unless the command is forced
  */
 export async function requireLiveCib(context: PcsContext, act: string, needsYes = false): Promise<void> {
-  if (needsYes ? isForcedBeyondYes(context) : context.has('force')) return;
-  await refuseWithCopy(context.env, 'pcs', act, needsYes ? 'both --yes and --force' : '--force');
+  const isForced = needsYes ? isForcedBeyondYes(context) : context.has('force');
+  await admitLiveAction(context.env, 'pcs', { act, force: needsYes ? 'both --yes and --force' : '--force', isForced });
 }
