@@ -2,11 +2,12 @@
 import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
 import { booleanValue } from '../../cib/options/boolean.js';
 import { CLUSTER_OPTIONS } from '../../cib/options/cluster.js';
+import { FENCING_PARAMETERS } from '../../cib/options/fencing.js';
 import type { Option } from '../../cib/options/option.js';
 import { PRIMITIVE_META } from '../../cib/options/primitive.js';
 import { tryInterval } from '../../cib/time/interval.js';
 import type { Context } from './context.js';
-import { nearest } from './suggest.js';
+import { isNearMiss, nearest } from './suggest.js';
 
 type Typed = Pick<Option, 'name' | 'alias' | 'type' | 'values'>;
 
@@ -54,6 +55,16 @@ export function optionsIn({ set, owner = '' }: PairPlace, name: string): readonl
   return owner === 'rsc_defaults' || RESOURCES_AND_TEMPLATES.has(owner) ? RESOURCE_OPTIONS : [];
 }
 
+/** The name that an attribute nearly has, among those that the cluster reads on a node or on a fence device. */
+export function nearlyKnown({ set, owner = '' }: PairPlace, name: string): string | undefined {
+  const isOfNode = owner === 'node' || owner === 'transient_attributes';
+  const isOfFencer = /^pcmk/i.test(name) && RESOURCES_AND_TEMPLATES.has(owner);
+  const options =
+    set !== 'instance_attributes' ? [] : isOfNode ? NODE_OPTIONS : isOfFencer ? FENCING_PARAMETERS.options : [];
+  const names = options.map((each) => each.name);
+  return names.includes(name) ? undefined : names.find((each) => isNearMiss(name, each));
+}
+
 /** For a tool that stores the value regardless, as Pacemaker's does. */
 export function warnOfInvalidValue(
   { program, warn }: Pick<Context, 'program' | 'warn'>,
@@ -61,6 +72,9 @@ export function warnOfInvalidValue(
   name: string,
   value: string,
 ): void {
+  // The checks of a change report those of a permanent node attribute.
+  const meant = place.owner === 'node' ? undefined : nearlyKnown(place, name);
+  if (meant) warn(`${program}: warning: the cluster does not read '${name}' (did you mean ${meant}?)\n`);
   // `NAME++` and `NAME+=N` are increments.
   if (value.startsWith(`${name}+`) || value.startsWith('value+')) return;
   const option = optionsIn(place, name).find((each) => each.name === name || each.alias === name);

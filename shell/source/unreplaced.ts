@@ -10,7 +10,7 @@ import type { Source } from './entries.js';
 const SHELL_SYNTAX = /[\s;|`]|\$[\w(]/;
 const AGENT_ENVIRONMENT = /^(?:(?:OCF|HA|CRM|PCMK)_\w+|HOME|HOSTNAME|PATH|USER)$/;
 /** It quotes no name, which could be part of a password. */
-const NO_VARIABLES = `\${...} is kept as literal text: to replace variables, add --vars FILE`;
+const NO_VARIABLES = `\${...} is kept as literal text: to replace variables, use \`apply --vars FILE\``;
 
 const needsValues = (text: string): boolean =>
   !SHELL_SYNTAX.test(text) && usesIn(text).some(({ name }) => name !== undefined && !AGENT_ENVIRONMENT.test(name));

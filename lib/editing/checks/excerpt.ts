@@ -44,10 +44,7 @@ export function excerptOf({ base, cib, renames }: Edits): Edits | undefined {
   addIndirectConstraints(kept, entries);
   const mayCloseCycle = [...kept].some(isOrder) && (later.some(isOrder) || shapeOf(earlier) !== shapeOf(later));
   if (mayCloseCycle) for (const order of entries.filter(isOrder)) kept.add(order);
-  // A colocation can contradict another of the same resources.
-  const colocated = new Set(later.filter(isColocation).flatMap(targetsOf));
-  for (const entry of colocated.size > 0 ? entries.filter(isColocation) : [])
-    if (entry.has('rsc') && targetsOf(entry).every((id) => colocated.has(id))) kept.add(entry);
+  addRivalColocations(kept, entries, later.filter(isColocation));
   addTargets(kept, entries, [...earlier, ...others]);
   // Each version keeps its order, which decides the problem that is reported first.
   const keptIds = new Set([...kept].map(({ id }) => id));
@@ -119,6 +116,25 @@ function names(part: Element, ids: ReadonlySet<string>): boolean {
 
 const isColocation = ({ name }: Element): boolean => name === 'rsc_colocation';
 const isOrder = ({ name }: Element): boolean => name === 'rsc_order';
+
+/** A colocation can contradict another of the same resources, which may name them by their tags or groups. */
+function addRivalColocations(kept: Set<Element>, entries: readonly Element[], changed: readonly Element[]): void {
+  if (changed.length === 0) return;
+  const ids = new Set(changed.flatMap(targetsIn));
+  const tags = entries.filter(({ name }) => name === 'tag');
+  const add = (more: readonly string[]): void => {
+    for (const id of more) ids.add(id);
+  };
+  add(tags.filter(({ id = '' }) => ids.has(id)).flatMap(targetsIn));
+  add(
+    entries
+      .filter((entry) => entry.parent?.name === 'resources' && entry.some(({ id = '' }) => ids.has(id)))
+      .flatMap(idsIn),
+  );
+  add(tags.filter((tag) => targetsIn(tag).some((id) => ids.has(id))).flatMap(idsIn));
+  for (const entry of entries.filter(isColocation))
+    if (targetsIn(entry).filter((id) => ids.has(id)).length > Number(entry.has('rsc'))) kept.add(entry);
+}
 
 /** A constraint can apply to a resource through its tag or template. */
 function addIndirectConstraints(kept: Set<Element>, entries: readonly Element[]): void {

@@ -8,7 +8,7 @@ import type { Element } from '../../../cib/xml/element.js';
 import { correction } from '../../command/option-values.js';
 import type { ConfiguredObject } from '../objects/configured.js';
 import { DURATIONS } from './attributes.js';
-import { type CheckFinding, findingOn } from './finding.js';
+import { asWarning, type CheckFinding, findingOn } from './finding.js';
 import { partsNamed } from './parts.js';
 
 const LIMITS: Readonly<Record<string, readonly [first: number, last: number]>> = {
@@ -52,9 +52,10 @@ export function checkDates({ id, element }: ConfiguredObject): CheckFinding[] {
     ...misread(date.get('start')),
     ...misread(date.get('end')),
     ...report('end', date.get('end') ?? '', isBackwards(date) ? 'it ends before it starts' : undefined),
-    ...(date.child('date_spec')?.attributes() ?? []).flatMap(([name, value]) =>
-      report(name, value, whyEmpty(name, value)),
-    ),
+    ...(date.child('date_spec')?.attributes() ?? []).flatMap(([name, value]) => {
+      const empty = report(name, value, whyEmpty(name, value));
+      return empty.length > 0 ? empty : cutShort(element.get('uname') ?? id, name, value);
+    }),
   ]);
 }
 
@@ -66,6 +67,14 @@ function whyEmpty(name: string, value: string): string | undefined {
   if (low > last || high < first)
     return `${name} count from ${first}${name === 'weekdays' ? ' (Monday)' : ''} to ${last}`;
   return low > high ? `a range does not wrap around: join ${low}-${last} and ${first}-${high} with \`or\`` : undefined;
+}
+
+/** As `hours=9-26`, which may be meant to last until 2 in the morning. `hours=9-24` means what it says. */
+function cutShort(subject: string, name: string, value: string): CheckFinding[] {
+  const last = Object.hasOwn(LIMITS, name) ? (LIMITS[name] as readonly [number, number])[1] : Infinity;
+  if ((parseRange(value)?.high ?? 0) <= last + 1) return [];
+  const found = findingOn(subject, 'value-invalid', `${name}=${value} ends at ${last}: a range does not wrap around`);
+  return [{ ...asWarning(found), word: value, after: [name] }];
 }
 
 function isBackwards(date: Element): boolean {

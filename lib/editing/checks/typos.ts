@@ -6,7 +6,7 @@ import { tryOrUndefined } from '../../../cib/result/error.js';
 import { fromEpoch } from '../../../cib/time/arithmetic.js';
 import { parseDate } from '../../../cib/time/parse.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { correction, INTEGER, nearestValue, optionsIn } from '../../command/option-values.js';
+import { correction, INTEGER, nearestValue, nearlyKnown, optionsIn } from '../../command/option-values.js';
 import { nearest } from '../../command/suggest.js';
 import { type ConfiguredObject, objectAt } from '../objects/configured.js';
 import { unknownName } from './attributes.js';
@@ -90,6 +90,11 @@ function checkPair(subject: string, pair: Element): Typo[] {
     // The cluster reads the integer part of a score.
     const isRead = option.type === 'score' && /^\s*[+-]?\d+\.\d*$/.test(value);
     return typo(isRead ? asWarning(found) : found, value, advice || undefined, name);
+  }
+  const meant = set.parent?.name === 'node' && nearlyKnown({ set: set.name, owner: 'node' }, name);
+  if (meant) {
+    const found = findingOn(subject, 'attribute-unknown', `the cluster does not read '${name}'`);
+    return typo(found, name, didYouMean(meant));
   }
   // Defaults may have any name, so only a near miss is reported.
   const names = set.parent?.name === 'rsc_defaults' ? options.map((each) => each.name) : [];

@@ -17,7 +17,6 @@ import { PLANNED_CHANGE, type PlannedChange, planOf, planText } from '../../plan
 import { PLAN_ID, planIdNote } from '../../plan/preview.js';
 import type { Session } from '../../session.js';
 import { sourceFiles } from '../../source/paths.js';
-import { unreplacedVariables } from '../../source/unreplaced.js';
 import { readVariables } from '../../source/variable-files.js';
 import { reportDeadline } from '../commit-words.js';
 import { secretNames } from '../secrets.js';
@@ -130,8 +129,6 @@ async function applyFiles(
   // A generator that fails leaves an empty file.
   const empty = sources.length > 1 ? sources.find(({ text }) => text.trim() === '') : undefined;
   if (empty) throw new CibError('EINVAL', `${empty.file} is empty: leave it out, or put a comment into it`);
-  for (const { file, line, column, message } of sources.flatMap(unreplacedVariables))
-    session.say('warning', `${file}:${line}:${column}: ${message}`);
   const withFindings = async (error: unknown): Promise<never> => {
     await (await import('../../source/error-findings.js')).recordFindings(session, workspace, sources, error);
     throw error;

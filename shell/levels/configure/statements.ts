@@ -12,7 +12,7 @@ import { inDisplayOrder, normalized, objectsOf, type PlacedDraft } from '../../.
 import { existingOf, type Workspace } from '../../../lib/editing/workspace.js';
 import { checkExpansion, substituteAttributes, type Variables } from '../../grammar/variables.js';
 import type { Session } from '../../session.js';
-import { forgottenValuesOf } from '../../source/unreplaced.js';
+import { forgottenValuesOf, unreplacedVariables } from '../../source/unreplaced.js';
 import { lostBackslashesOf, misjoinsOf } from '../../syntax/continuations.js';
 import { typographicQuotesOf } from '../../syntax/quotes.js';
 import { readTexts, type SourceText } from '../../syntax/read.js';
@@ -40,11 +40,11 @@ function checkPunctuation(session: Session, sources: readonly (Source & SourceTe
   const mistakes: CibError[] = [];
   for (const source of sources.filter(({ xml }) => !xml)) {
     for (const { located } of lostBackslashesOf(source, 'warning')) session.say('warning', located);
-    for (const error of [
-      ...lostBackslashesOf(source, 'error'),
-      ...typographicQuotesOf(source),
-      ...forgottenValuesOf(source),
-    ])
+    const forgotten = forgottenValuesOf(source);
+    if (forgotten.length === 0 && source.file !== undefined)
+      for (const { line, column, message } of unreplacedVariables(source))
+        session.say('warning', `${source.file}:${line}:${column}: ${message}`);
+    for (const error of [...lostBackslashesOf(source, 'error'), ...typographicQuotesOf(source), ...forgotten])
       mistakes.push(error);
     for (const { code, error } of misjoinsOf(source)) {
       if (code === 'words-merged') mistakes.push(error);
