@@ -119,15 +119,37 @@ t.test('a ticket of an installed configuration gets an acquire-after', async (t)
       '<primitive id="db" class="ocf" provider="pacemaker" type="Dummy"><operations><op id="db-stop" name="stop" interval="0" timeout="300s"/></operations></primitive>',
   });
   t.teardown(() => cib.remove());
-  const added = async (options: string, CIB_file: string) => {
-    writeFileSync(config, BEFORE);
+  const added = async (options: string, CIB_file: string, before = BEFORE) => {
+    writeFileSync(config, before);
     const env = { PCS_SETTINGS_booth_config_dir: directory, CIB_file };
     const { code, stderr } = await pcs(`booth ticket add B ${options}`.trim(), { env });
     t.equal(code, 0, stderr);
-    return readFileSync(config, 'utf8').slice(BEFORE.length).replace('ticket = "B"\n', '') + stderr;
+    return readFileSync(config, 'utf8').slice(before.length).replace('ticket = "B"\n', '') + stderr;
   };
   t.match(await added('expire=9', cib.path), /^ {2}acquire-after = 360\n {2}expire = 9\n.*after 360s/);
   t.match(await added('', join(directory, 'absent.xml')), /^ {2}acquire-after = 80\nWarning: .*default timeouts/);
   t.equal(await added('acquire-after=0', cib.path), '  acquire-after = 0\n');
   t.equal(await added('mode=Manual', cib.path), '  mode = manual\n');
+  const inheriting = (seconds: number) => `${BEFORE}ticket = "__defaults__"\n  acquire-after = ${seconds}\n`;
+  t.equal(await added('', cib.path, inheriting(600)), '');
+  t.match(await added('', cib.path, inheriting(60)), /^ {2}acquire-after = 360\n/);
+});
+
+t.test('a resource may name its instance as booth does', async (t) => {
+  for (const [parameter, isFound] of [
+    ['booth', true],
+    ['booth.conf', true],
+    [undefined, true],
+    ['other', false],
+  ] as const) {
+    const pair = `<instance_attributes id="p"><nvpair id="c" name="config" value="${parameter}"/></instance_attributes>`;
+    const cib = new CibFile({
+      resources: `<primitive id="site" class="ocf" provider="pacemaker" type="booth-site">${parameter ? pair : ''}</primitive>`,
+    });
+    t.teardown(() => cib.remove());
+    const { stderr } = await pcs('booth remove', {
+      env: { PCS_SETTINGS_booth_config_dir: directory, CIB_file: cib.path },
+    });
+    t.equal(!stderr.includes('not found in cib'), isFound, parameter);
+  }
 });

@@ -19,10 +19,14 @@ import { authfileOf, type BoothFiles, boothFiles, boothText, checkKeyDirectory }
 
 /** The cluster resources of a booth site: the daemon and its IP address. */
 
+/** Booth also takes an instance's name for its file, and by default that is `booth`. */
+const isConfigOf = ({ name, config }: BoothFiles, given = 'booth'): boolean =>
+  [config, name, `${name}.conf`].includes(given);
+
 /** Resources that run an instance of booth. */
-export const boothResources = (cib: Element, { config }: BoothFiles): Element[] =>
+export const boothResources = (cib: Element, files: BoothFiles): Element[] =>
   configuredPrimitives(cib)
-    .filter((each) => each.agent?.type === 'booth-site' && each.parameters.usual('config') === config)
+    .filter((each) => each.agent?.type === 'booth-site' && isConfigOf(files, each.parameters.usual('config')))
     .map(({ element }) => element);
 
 /**

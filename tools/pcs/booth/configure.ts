@@ -51,8 +51,11 @@ export async function addTicket(words: readonly string[], context: PcsContext): 
   checkTicketOptions(context, options);
   context.reports.check();
   // A manual ticket does not expire, and a file of --booth-conf may be for another cluster.
-  if (files.installed && !options.has('acquire-after') && options.get('mode')?.toLowerCase() !== 'manual')
-    options.set('acquire-after', String(await acquireAfterSeconds(context, name)));
+  const mode = options.get('mode') ?? defaultOf(lines, 'mode');
+  if (files.installed && !options.has('acquire-after') && mode?.toLowerCase() !== 'manual') {
+    const seconds = await acquireAfterSeconds(context, name, secondsOf(defaultOf(lines, 'acquire-after')));
+    if (seconds !== undefined) options.set('acquire-after', String(seconds));
+  }
   const values = sortedPairs(options).map(([key, value]) => ({
     key,
     value: key === 'mode' ? value.toLowerCase() : value,
@@ -60,12 +63,28 @@ export async function addTicket(words: readonly string[], context: PcsContext): 
   saveBooth(files, [...lines, { key: 'ticket', value: name, options: values }]);
 }
 
-/** Booth's default is 0, with which one site starts a ticket's resources while the other still stops them. */
-async function acquireAfterSeconds(context: PcsContext, ticket: string): Promise<number> {
+/** What the file gives every ticket. */
+const defaultOf = (lines: readonly BoothLine[], name: string): string | undefined =>
+  lines
+    .find(({ key, value }) => key === 'ticket' && value === '__defaults__')
+    ?.options?.findLast(({ key }) => key === name)?.value;
+
+const secondsOf = (text = '0'): number => Number.parseFloat(text) / (text.endsWith('ms') ? 1000 : 1);
+
+/**
+ * Booth's default is 0, with which one site starts a ticket's resources while the other still stops them.
+ * @returns undefined if the seconds that the ticket inherits are enough
+ */
+async function acquireAfterSeconds(
+  context: PcsContext,
+  ticket: string,
+  inherited: number,
+): Promise<number | undefined> {
   const workspace = await context.workspace().catch((error: unknown) => {
     if (!(error instanceof Refused || error instanceof CibError)) throw error;
   });
   const seconds = releaseSeconds(workspace?.cib ?? emptyCib(), [ticket], context.world.now().getTime());
+  if (inherited >= seconds) return undefined;
   if (workspace) context.reports.info(acquireAfterNote(seconds));
   else context.reports.warning(`Unable to read the CIB, so default timeouts are assumed. ${acquireAfterNote(seconds)}`);
   return seconds;
