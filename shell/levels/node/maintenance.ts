@@ -8,10 +8,11 @@ import { withWords } from '../../grammar/expectation.js';
 import { type CommandResult, command } from '../../level.js';
 import { succeeded } from '../../result.js';
 import type { Session } from '../../session.js';
-import { NODE, node } from '../arguments.js';
+import { NODE } from '../arguments.js';
 import { clearRedundant, redundantMaintenance } from '../redundant-settings.js';
 import { nodeIdOf, UNKNOWN_NODE } from './attribute-change.js';
 import { nodeName, splitSwitch } from './names.js';
+import { MAINTAINED_FIRST } from './relevant.js';
 
 /** Each node once, by default the local one. */
 async function nodeNames(session: Session, given: readonly string[]): Promise<string[]> {
@@ -67,7 +68,7 @@ export const READY = command({
   summary: 'Take nodes out of maintenance mode',
   help: 'Defaults to the local node.',
   effect: 'edits',
-  grammar: many(node),
+  grammar: many(word(MAINTAINED_FIRST)),
   run: ready,
 });
 

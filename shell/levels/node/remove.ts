@@ -7,7 +7,7 @@ import type { NodeCommand } from '../../../lib/editing/impact.js';
 import { askFencer, purgeNodeFromCaches } from '../../../lib/hosts/controller.js';
 import { admit } from '../../admit.js';
 import { operate } from '../../change/immediate.js';
-import { optional } from '../../grammar/argument.js';
+import { optional, word } from '../../grammar/argument.js';
 import { optionsAnd } from '../../grammar/options.js';
 import { type CommandResult, command } from '../../level.js';
 import { saysYes } from '../../questions.js';
@@ -19,6 +19,7 @@ import { wholeCib } from '../schedule.js';
 import { DRY_RUN } from '../shared-options.js';
 import { changeTransient } from './attribute-change.js';
 import { nodeName } from './names.js';
+import { UNCLEAN_FIRST } from './relevant.js';
 
 const TRUE = /^(true|online|[1-9]\d*)$/;
 
@@ -113,7 +114,7 @@ export const CLEARSTATE = command({
   summary: 'Confirm that a node is down, and clear its state',
   help: 'Use only for a node that is powered off but could not be fenced. If it is still running, data can be lost. It shows what would start elsewhere, and asks; a script needs --yes. For an online node, it only cleans up the resources.',
   effect: operatesUnlessDry,
-  grammar: optionsAnd(PLAN_OPTIONS, optional(node)),
+  grammar: optionsAnd(PLAN_OPTIONS, optional(word(UNCLEAN_FIRST))),
   async run({ options: { dryRun }, input: given }, session) {
     const name = await nodeName(session, given);
     if (!dryRun && !saysYes(session.options) && !session.canAsk) return unconfirmed(session);

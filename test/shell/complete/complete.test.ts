@@ -1,6 +1,7 @@
 import { chmodSync } from 'node:fs';
 import t from 'tap';
 import { complete } from '../../../shell/complete/complete.js';
+import { cibOf } from '../../lib/scheduler/placed.js';
 import { bench, SMALL } from '../harness.js';
 
 /** Lines at the root level, a bar where the cursor is, and some of what is offered there. */
@@ -156,6 +157,16 @@ t.test('without a CIB there are still commands', async (t) => {
   const { candidates } = await complete(session, 'configure location l vip 10: ');
   t.same(candidates, []);
   t.ok((await complete(session, 'configure ')).candidates.length > 20);
+});
+
+t.test('after `node ready`, the nodes in maintenance mode come first', async (t) => {
+  const { session, run } = bench(t.testdir(), { cib: cibOf({ nodes: ['alpha', 'beta'], resources: '' }) });
+  await run('node maintenance beta');
+  const { candidates } = await complete(session, 'node ready ');
+  t.same(
+    candidates.map(({ text, rank = 'usual' }) => `${text} ${rank}`),
+    ['alpha usual', 'beta required'],
+  );
 });
 
 t.test('after the resource of a move, the nodes are ranked before further resources', async (t) => {
