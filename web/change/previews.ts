@@ -22,12 +22,12 @@ const MAX_PREVIEWS = 16;
 export class Previews {
   private readonly drafts = new Map<
     string,
-    Omit<PreviewedEdits, 'edits'> & { readonly base: string; readonly cib: string }
+    Omit<PreviewedEdits, 'edits'> & { readonly edits: Omit<Edits, 'base' | 'cib'> & Record<'base' | 'cib', string> }
   >();
 
   keep(digest: string, { edits, ...draft }: PreviewedEdits): void {
     this.drafts.delete(digest);
-    this.drafts.set(digest, { ...draft, base: packed(edits.base), cib: packed(edits.cib) });
+    this.drafts.set(digest, { ...draft, edits: { ...edits, base: packed(edits.base), cib: packed(edits.cib) } });
     const [oldest] = this.drafts.keys();
     if (this.drafts.size > MAX_PREVIEWS && oldest !== undefined) this.drafts.delete(oldest);
   }
@@ -43,7 +43,7 @@ export class Previews {
     const kept = this.drafts.get(digest);
     this.drafts.delete(digest);
     if (!kept) return undefined;
-    const { base, cib, ...draft } = kept;
-    return { ...draft, edits: { base: unpacked(base), cib: unpacked(cib) } };
+    const { edits } = kept;
+    return { ...kept, edits: { ...edits, base: unpacked(edits.base), cib: unpacked(edits.cib) } };
   }
 }

@@ -1,5 +1,5 @@
 import { isSameConfiguration } from '../../cib/merge/configuration.js';
-import { afterHolds, holdsIn, isRemovalHold, tokenOf } from '../../cib/merge/holds.js';
+import { afterHolds, holdsIn, isRemovalHold, tokenOf, withoutTemporaries } from '../../cib/merge/holds.js';
 import { parseRenames } from '../../cib/merge/recorded.js';
 import { tryOrUndefined } from '../../cib/result/error.js';
 import type { LiveClient } from '../../lib/clients/cib/client.js';
@@ -88,7 +88,11 @@ function objectTexts(objects: NonNullable<JournalChange['objects']>): string[] {
   return objects.length > MAX_IDS ? [...texts, `and ${objects.length - MAX_IDS} more`] : texts;
 }
 
-function pastChange({ entry, objects }: JournalChange, gap: string | undefined): PastChange {
+/** A step of a move or restart. Its undo would only bring back a hold or a temporary constraint. */
+const isInnerStep = ({ before, after }: NonNullable<JournalChange['versions']>): boolean =>
+  !isSameConfiguration(before, after) && isSameConfiguration(withoutTemporaries(before), withoutTemporaries(after));
+
+function pastChange({ entry, objects, versions }: JournalChange, gap: string | undefined): PastChange {
   const { to, time, user, client, command, comment, node, undo } = entry;
   return {
     revision: revisionOf(to),
@@ -100,6 +104,6 @@ function pastChange({ entry, objects }: JournalChange, gap: string | undefined):
     ...(objects && { objects: objectTexts(objects) }),
     ...(comment !== undefined && { comment }),
     ...(gap !== undefined && { gap }),
-    canUndo: undo !== undefined,
+    canUndo: undo !== undefined && !(versions && isInnerStep(versions)),
   };
 }

@@ -24,6 +24,8 @@ import {
   renamesAcross,
   revisionOf,
 } from '../../../lib/editing/journal.js';
+import { applyChange, plan } from '../../../web/change/plan.js';
+import { Previews } from '../../../web/change/previews.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { begin, DIRECTORY, randomFrom } from '../../daemon/cib/simulation.js';
 import { cibWith, pairs } from '../../harness/cib.js';
@@ -226,6 +228,16 @@ t.test('the journal for a marked file begins at its export', async (t) => {
     await epochs(),
     'without a base, the recent changes count',
   );
+});
+
+t.test('the page applies the undo of a rename as it has previewed it, after a later edit', async (t) => {
+  const lines = ['configure primitive a lsb:a', 'configure rename a z', 'configure set z.meta.priority 2'];
+  const { client, show } = await after(t.testdir(), ...lines);
+  const planner = { previews: new Previews(), now: () => 0, mayGrant: true };
+  const request = { kind: 'undo', revision: '0.3.0' } as const;
+  const { digest } = await plan(client, request, planner);
+  t.ok((await applyChange(client, request, { digest, force: true }, planner)).revision);
+  t.match(await show('a'), 'priority=2');
 });
 
 t.test('the history follows a recursive rename, and shows the pattern that it rewrote', async (t) => {
