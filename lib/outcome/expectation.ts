@@ -44,7 +44,7 @@ export interface Expectation extends Change, Required {
   /** The primitives that ran before, and were neither starting, nor about to stop, nor failing again and again. */
   readonly worked: ReadonlySet<string>;
   /** What the start of a stopped cluster should bring up. */
-  readonly woken: readonly Demand[];
+  readonly afterColdStart: readonly Demand[];
   /** The primitives for which the change causes an action, probes and monitors included. */
   readonly scope: ReadonlySet<string>;
   /** Those whose history it erases, or that it has probed by managing them again. */
@@ -61,7 +61,7 @@ export interface Expectation extends Change, Required {
 const operationOf = ({ resource, node, action }: OperationRecord): string => `${resource} ${node} ${action}`;
 
 /** Whether a failure is that of an older monitor, of one that keeps failing, or of `crm_resource --fail`. */
-export const isSpontaneous = ({ earlierRequests, failing }: Expectation, record: OperationRecord): boolean =>
+export const hasOtherCause = ({ earlierRequests, failing }: Expectation, record: OperationRecord): boolean =>
   earlierRequests.has(record.request) || failing.has(operationOf(record)) || record.action === 'asyncmon';
 
 /** The primitives that are restarted again and again, as they would be without the change. */
@@ -102,10 +102,10 @@ export async function expectationOf(
   const demands = required.demands.filter(isOpen);
   const busy = busyIn(before);
   const changed = new Set(redefined(before, after));
-  const relapses = recordedFailures(after).filter(
+  const repeatedFailures = recordedFailures(after).filter(
     ({ resource, interval }) => interval > 0 && busy.has(resource) && !changed.has(resource),
   );
-  const failing = new Set(relapses.map(operationOf));
+  const failing = new Set(repeatedFailures.map(operationOf));
   const reprobed = new Set(pendingActions(after).filter(isReprobe).map(subjectOf));
   const probed = new Set([...(edits?.erased?.map(({ resource }) => withoutInstance(resource)) ?? []), ...reprobed]);
   const formerIds = new Map(edits?.renames?.map(([from, to]) => [to, from]));
@@ -117,10 +117,10 @@ export async function expectationOf(
     ...changed,
     ...probed,
   ]);
-  const relapsing = new Set(relapses.map(({ resource }) => resource));
+  const failingAgain = new Set(repeatedFailures.map(({ resource }) => resource));
   const worked = demands
     .flatMap((demand) => (demand.isNew || demand.count === 0 ? [] : nameOf(demand)))
-    .filter((id) => workingCount(before, toRun(formerIds.get(id) || id)) > 0 && !relapsing.has(id));
+    .filter((id) => workingCount(before, toRun(formerIds.get(id) || id)) > 0 && !failingAgain.has(id));
   const isColdStart = joining.length > 0 && !before.nodes.some(isReachable);
   return {
     ...change,
@@ -134,10 +134,10 @@ export async function expectationOf(
     failing,
     demands,
     waiting: required.waiting.filter(({ demand }) => isOpen(demand)),
-    doomed: required.doomed,
+    leftDown: required.leftDown,
     surplus: required.surplus,
     worked: new Set(worked),
-    woken: isColdStart ? configuredPrimitives(before.cib).map(({ id }) => toStart(id)) : [],
+    afterColdStart: isColdStart ? configuredPrimitives(before.cib).map(({ id }) => toStart(id)) : [],
     earlierRequests: log.earlierRequests,
   };
 }

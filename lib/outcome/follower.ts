@@ -22,9 +22,9 @@ import {
 } from '../services/unmet.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../waiting/waiting.js';
 import { balanceOf, undoHelps } from './balance.js';
-import { busyIn, type Expectation, expectationOf, isSpontaneous, type Written } from './expectation.js';
+import { busyIn, type Expectation, expectationOf, hasOtherCause, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
-import { barredAmong } from './outages.js';
+import { forbiddenPromotions } from './outages.js';
 import { type ActionResult, type Outcome, shortened } from './outcome.js';
 import { fencedSince, fences, foundByProbes } from './placement.js';
 import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
@@ -241,14 +241,14 @@ export class Follower {
       .map(({ resource }) => resource);
     const demands = declared.map((name) => ({ ...toStart(name), isPromoted: unpromoted.includes(name) }));
     const others = declared.filter((name) => !unpromoted.includes(name));
-    return [...unmet(cluster, demands).outages, ...barredAmong(others, cluster)];
+    return [...unmet(cluster, demands).outages, ...forbiddenPromotions(others, cluster)];
   }
 
   private unknownOutcome({ message }: CibError): Outcome {
     const { expected } = this;
     const failures = this.log.results
       .filter(
-        (each) => each.failed && !each.isMasked && expected.scope.has(each.resource) && !isSpontaneous(expected, each),
+        (each) => each.failed && !each.isMasked && expected.scope.has(each.resource) && !hasOtherCause(expected, each),
       )
       .map(resultOf);
     return {
@@ -325,11 +325,11 @@ function waitsOf(waiting: readonly Shortfall[], cluster: Cluster): NonNullable<O
 
 function graceOf(
   { failures, unrelated, outages, awaitsAgent, deviations, disturbances }: Judgement,
-  { doomed, probed }: Expectation,
+  { leftDown, probed }: Expectation,
   cluster: Cluster,
 ): number {
   const demands = outages.map(({ demand }) => demand);
-  const isCertain = demands.some((each) => doomed.has(nameOf(each)));
+  const isCertain = demands.some((each) => leftDown.has(nameOf(each)));
   // What a probe has found stopped in maintenance mode stays down, and so do its dependants.
   if (failures.length > 0 || isCertain || (probed.size > 0 && unmet(cluster, demands).waiting.length > 0)) return 0;
   // No agent brings back what has gone with a node.

@@ -18,9 +18,9 @@ import { activeNodes, instancesNamed } from '../services/presence.js';
 import type { Shortfall } from '../services/shortfalls.js';
 import { dependsOnAgents, outageLines, type Unmet, unmet } from '../services/unmet.js';
 import { enabledParts, type Goal, pendingActions } from '../waiting/waiting.js';
-import { type Expectation, isSpontaneous, loopingIn } from './expectation.js';
+import { type Expectation, hasOtherCause, loopingIn } from './expectation.js';
 import { isAsWritten, isRedefined, laterChanges } from './others.js';
-import { barredAmong, missOf } from './outages.js';
+import { forbiddenPromotions, missOf } from './outages.js';
 import { fencedText, shortened } from './outcome.js';
 import { demandsOfPlan, deviationsFrom, fencedSince, foundByProbes } from './placement.js';
 import { type OperationRecord, recordedFailures, repeats } from './records.js';
@@ -85,7 +85,7 @@ const hasForeignAction = ({ scope }: Expectation, cluster: Cluster): boolean =>
     .filter(isLasting)
     .some(({ task, resource = '' }) => (task === 'probe' || task === 'notify') && !scope.has(resource));
 
-const isFinding = ({ reprobed }: Expectation, { action, resource }: OperationRecord): boolean =>
+const isReprobeResult = ({ reprobed }: Expectation, { action, resource }: OperationRecord): boolean =>
   action === 'probe' && reprobed.has(resource);
 
 /**
@@ -96,22 +96,22 @@ export function attribute(expected: Expectation, results: readonly OperationReco
   const { before, impact, scope, busy, worked } = expected;
   const disturbances = disturbancesOf(expected, cluster);
   // What a reprobe finds counts only if the resource stays down.
-  const failed = results.filter((each) => each.failed && !each.isMasked && !isFinding(expected, each));
-  const isEarlier = (result: OperationRecord): boolean => isSpontaneous(expected, result);
+  const failed = results.filter((each) => each.failed && !each.isMasked && !isReprobeResult(expected, each));
+  const isUnrelated = (result: OperationRecord): boolean => hasOtherCause(expected, result);
   const isDisturbed = impact !== undefined && (disturbances.length > 0 || hasForeignAction(expected, cluster));
-  const isOnlyCause = !failed.some(isEarlier) && busy.size === 0 && !isDisturbed;
+  const isOnlyCause = !failed.some(isUnrelated) && busy.size === 0 && !isDisturbed;
   // A cleanup or a failure-timeout can start these at any time.
   const broken = new Set(
     impact ? recordedFailures(before).flatMap(({ resource }) => (worked.has(resource) ? [] : resource)) : [],
   );
   const isCaused = (name: string): boolean => scope.has(name) || (isOnlyCause && !broken.has(name));
   const looping = loopingIn(expected, results);
-  const isRelapse = ({ isInSoak, resource, action }: OperationRecord): boolean =>
+  const failsDuringSoak = ({ isInSoak, resource, action }: OperationRecord): boolean =>
     isInSoak === true && worked.has(resource) && action !== 'asyncmon' && !isRedefined(expected, cluster, resource);
   return {
     isOwn: (name) => isCaused(name) && !looping.has(name),
     disturbances,
-    failures: failed.filter((each) => (isCaused(each.resource) && !isEarlier(each)) || isRelapse(each)),
+    failures: failed.filter((each) => (isCaused(each.resource) && !isUnrelated(each)) || failsDuringSoak(each)),
   };
 }
 
@@ -122,18 +122,18 @@ function unmetIn(
   cluster: Cluster,
   isOwn: Attribution['isOwn'],
 ): Unmet {
-  const { impact, demands, busy, worked, woken, absent, probed, waiting } = expected;
+  const { impact, demands, busy, worked, afterColdStart, absent, probed, waiting } = expected;
   const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
-  const answersFor = (name: string): boolean =>
+  const isResponsibleFor = (name: string): boolean =>
     worked.has(name) || (isOwn(name) && (planned.has(name) || !busy.has(name)));
   // The cluster is moving or recovering it. A recovery after which it has failed again may never end.
-  const isReturning = (demand: Demand, name = nameOf(demand)): boolean =>
+  const isRecovering = (demand: Demand, name = nameOf(demand)): boolean =>
     !isOwn(name) &&
     willRun(cluster, demand) &&
     !repeats(results.filter((each) => each.failed && each.resource === name));
   const promised = impact ? demandsOfPlan(impact).filter(({ id }) => isOwn(id)) : [];
-  const due = [...demands.filter((each) => each.isNew || answersFor(nameOf(each))), ...promised].filter(
-    (each) => workingCount(cluster, each) >= each.count || !isReturning(each),
+  const due = [...demands.filter((each) => each.isNew || isResponsibleFor(nameOf(each))), ...promised].filter(
+    (each) => workingCount(cluster, each) >= each.count || !isRecovering(each),
   );
   // No copy of the CIB could show beforehand what waits once nodes have left, or what a probe finds stopped.
   const mayWait = (demand: Demand): boolean =>
@@ -145,12 +145,12 @@ function unmetIn(
   const parts = [
     unmet(cluster, strict, laterChanges(expected, cluster), []),
     unmet(cluster, due.filter(mayWait), laterChanges(expected, cluster)),
-    unmet(cluster, woken, offline),
+    unmet(cluster, afterColdStart, offline),
   ];
-  const added = [...due, ...woken].flatMap(({ id, isNew }) => (isNew ? id : []));
+  const added = [...due, ...afterColdStart].flatMap(({ id, isNew }) => (isNew ? id : []));
   const isStillDown = ({ demand }: Shortfall): boolean => workingCount(cluster, demand) < demand.count;
   return {
-    outages: [...parts.flatMap((part) => part.outages), ...barredAmong(added, cluster)],
+    outages: [...parts.flatMap((part) => part.outages), ...forbiddenPromotions(added, cluster)],
     waiting: [...waiting.filter(isStillDown), ...parts.flatMap((part) => part.waiting)],
   };
 }
@@ -185,7 +185,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
   const counted = new Set(attribution.failures);
   for (const each of results) if ((each.isMasked || each.failed) && down.has(each.resource)) counted.add(each);
   const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
-  const surprises = [...new Set(demands.flatMap((each) => (each.count > 0 ? nameOf(each) : [])))]
+  const unplannedStops = [...new Set(demands.flatMap((each) => (each.count > 0 ? nameOf(each) : [])))]
     .filter((id) => impact && isOwn(id) && !planned.has(id) && !busy.has(id) && !down.has(id))
     .filter((id) => wasInterrupted(expected, results, id) && !followsChangeByHand(expected, results, id));
   const missed = down.size > 0 ? [] : goals.flatMap((goal) => judgeGoal(expected, goal, cluster) ?? []);
@@ -197,7 +197,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
     ...attribution,
     failures: [...counted],
     unrelated: results.filter(
-      (each) => each.failed && !each.isMasked && !counted.has(each) && !isFinding(expected, each),
+      (each) => each.failed && !each.isMasked && !counted.has(each) && !isReprobeResult(expected, each),
     ),
     outages,
     waiting,
@@ -206,10 +206,10 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
     problems: [...outageLines(outages), ...shortened(texts(true))],
     deviations: [
       ...(deviations.length > 0 ? deviations : texts(false)),
-      ...surprises.map((id) => `${id} was interrupted, which the plan did not foresee`),
+      ...unplannedStops.map((id) => `${id} was interrupted, which the plan did not foresee`),
     ],
     isDeferred:
-      deviations.length + surprises.length === 0 && missed.length > 0 && missed.every((each) => each.isDeferred),
+      deviations.length + unplannedStops.length === 0 && missed.length > 0 && missed.every((each) => each.isDeferred),
   };
 }
 
@@ -230,11 +230,11 @@ function judgeGoal(
   if (miss.isDeferred) return { ...miss, isFailure: false, parts: [] };
   const parts = goal.kind === 'start' ? enabledParts(cluster, goal.id).map(toRun) : [];
   const { outages, waiting } = unmet(cluster, parts, laterChanges(expected, cluster), []);
-  const isWithdrawn =
+  const isCancelledByUser =
     parts.length > 0 &&
     parts.every((part) => allowedBy(expected.after, part).count > 0) &&
     outages.length === 0 &&
     waiting.every(({ isRequested }) => isRequested);
   const text = 'id' in goal ? `${miss.text} (see \`crm resource why ${goal.id}\`)` : miss.text;
-  return { text, isFailure: !isWithdrawn, isDeferred: false, parts };
+  return { text, isFailure: !isCancelledByUser, isDeferred: false, parts };
 }

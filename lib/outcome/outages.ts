@@ -15,7 +15,7 @@ import { type Outage, outageOf, unmet } from '../services/unmet.js';
 import { enabledParts, type Goal, missedGoal } from '../waiting/waiting.js';
 
 /** The running resources whose promotion the constraints forbid. An agent may have its reasons to set no score. */
-export function barredAmong(ids: readonly string[], cluster: Cluster): Outage[] {
+export function forbiddenPromotions(ids: readonly string[], cluster: Cluster): Outage[] {
   const unpromoted = ids
     .map((id) => allowedBy(cluster, toPromote(id)))
     .filter((each) => !willRun(cluster, each) && workingCount(cluster, toRun(each.id)) > 0);

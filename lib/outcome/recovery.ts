@@ -10,7 +10,7 @@ import { withClient } from '../clients/with-client.js';
 import { demandsKeptBy, nameOf, toRun } from '../services/demands.js';
 import { OUTAGE_GRACE_MS, type Outage, outageLines, unmet } from '../services/unmet.js';
 import { awaitedLines, WaitTimeout } from '../waiting/waiting.js';
-import { isSpontaneous, loopingIn } from './expectation.js';
+import { hasOtherCause, loopingIn } from './expectation.js';
 import { type Follower, REACTION_GRACE_MS } from './follower.js';
 import { type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
 import { relocations } from './placement.js';
@@ -30,10 +30,10 @@ export async function followRecovery(
   onCleaned?: () => Promise<void>,
 ): Promise<TrialEnd> {
   const { log, expected } = follower;
-  const bystanders = bystandersOf(follower, outcome);
+  const untouched = failedAndUntouched(follower, outcome);
   const own = new Set([
     ...expected.scope,
-    ...outcome.failures.flatMap(({ resource }) => (bystanders.has(resource) ? [] : resource)),
+    ...outcome.failures.flatMap(({ resource }) => (untouched.has(resource) ? [] : resource)),
   ]);
   // A failure also moves the resources that depend on it.
   const affected = (): ((name: string) => boolean) => {
@@ -46,7 +46,7 @@ export async function followRecovery(
   const transitions = new Set(log.transitions);
   const failures = (ofChange: boolean): OperationRecord[] =>
     log.results
-      .filter((each) => each.failed && own.has(each.resource) && !isSpontaneous(expected, each))
+      .filter((each) => each.failed && own.has(each.resource) && !hasOtherCause(expected, each))
       .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
   const demands = demandsKeptBy(expected.before);
   if (kept.length > 0) demands.push(...outcome.failures.map(({ resource }) => toRun(resource)));
@@ -81,7 +81,7 @@ export async function followRecovery(
       return outagesIn(now).length === 0 ? 0 : isExplained ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
     });
     problems.push(...outageLines(outagesIn(cluster)));
-    problems.push(...outageLines(await stillDownAmong(follower, bystanders)));
+    problems.push(...outageLines(await stillDownAmong(follower, untouched)));
     remarks.push(...remainsOf(expected.before, cluster, failures(true), affected()));
   } catch (error) {
     problems.push(...linesOf(error));
@@ -100,12 +100,10 @@ export async function followRecovery(
 }
 
 /** The failed resources that the change did not touch. Nothing shows that it caused their failures, so those stay. */
-function bystandersOf({ log, expected }: Follower, { failures }: Outcome): Set<string> {
+function failedAndUntouched({ log, expected }: Follower, { failures }: Outcome): Set<string> {
   const counted = new Set(failures.map(({ resource }) => resource));
-  const spontaneous = log.results.filter((each) => each.failed && isSpontaneous(expected, each));
-  return new Set(
-    spontaneous.map(({ resource }) => resource).filter((id) => counted.has(id) && !expected.scope.has(id)),
-  );
+  const unrelated = log.results.filter((each) => each.failed && hasOtherCause(expected, each));
+  return new Set(unrelated.map(({ resource }) => resource).filter((id) => counted.has(id) && !expected.scope.has(id)));
 }
 
 /** Waits until the cluster has recovered these resources, or one has failed twice more. */

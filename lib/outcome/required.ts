@@ -48,7 +48,7 @@ export interface Required {
   /** What is excused, and so is not among the demands. */
   readonly waiting: readonly Shortfall[];
   /** The primitives that the change certainly leaves down without an excuse. */
-  readonly doomed: ReadonlySet<string>;
+  readonly leftDown: ReadonlySet<string>;
   /** The unmanaged primitives whose clone now allows fewer instances than run. They stop once they are managed again. */
   readonly surplus: ReadonlySet<string>;
 }
@@ -72,14 +72,16 @@ export async function requiredAfter(change: Change): Promise<Required> {
   const effects = impact?.effects ?? [];
   const startsAgent = effects.some(({ what, to }) => to !== undefined && what !== 'Stop' && what !== 'Demote');
   const isJoining = after.nodes.some(({ pending }) => pending);
-  const rescued = lost.length > 0 && startsAgent && played(after, [AGENTS]);
-  const certain = lost.filter((demand) => !(demand.isNew && isJoining) && !(rescued && willRun(rescued, demand)));
-  const stranded = absent.length > 0 ? effects.filter(({ staysDown }) => staysDown) : [];
+  const withAttributes = lost.length > 0 && startsAgent && played(after, [AGENTS]);
+  const certain = lost.filter(
+    (demand) => !(demand.isNew && isJoining) && !(withAttributes && willRun(withAttributes, demand)),
+  );
+  const withoutNode = absent.length > 0 ? effects.filter(({ staysDown }) => staysDown) : [];
   return {
     demands: wanted.map((demand) => ({ ...demand, count: counts.get(demand) ?? demand.count })),
     waiting,
     surplus,
-    doomed: new Set([...certain.map(nameOf), ...stranded.map(({ subject }) => withoutInstance(subject))]),
+    leftDown: new Set([...certain.map(nameOf), ...withoutNode.map(({ subject }) => withoutInstance(subject))]),
   };
 }
 

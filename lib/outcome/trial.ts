@@ -46,7 +46,7 @@ export async function refusePlannedOutage(edits: Edits, impact: Impact, client: 
   const status = (await queryCib(client)).child('status');
   const before = await scheduleConfigured(withStatus(base, status), now);
   const after = await scheduleConfigured(withStatus(cib, status), now);
-  const names = status ? [...(await requiredAfter({ before, after, edits, impact })).doomed] : [];
+  const names = status ? [...(await requiredAfter({ before, after, edits, impact })).leftDown] : [];
   if (names.length === 0) return;
   const causes = shortened(causeLines(names.slice(0, MAX_NAMED).flatMap((name) => causesOf(after, name))));
   const countIn = (cluster: Cluster, name: string): number => scheduledCount(cluster, toRun(name));
