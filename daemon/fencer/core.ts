@@ -16,8 +16,8 @@ import type { ClusterEvent } from '../../lib/os/logging/events.js';
 import type { LogLevel } from '../../lib/os/logging/log.js';
 import { earliest, type Machine, type Tick } from '../../lib/os/machine.js';
 import { Delegate } from './delegate.js';
-import { Delivery, HEARTBEAT_INTERVAL_MS } from './delivery.js';
 import type { FencerEffect, FencerEvent, FencerSettings, Voters } from './events.js';
+import { Heartbeat } from './heartbeat.js';
 import { type Entry, FencingHistory, pendingAction } from './history.js';
 import { LocalDevices } from './local.js';
 import type { Message, Operation, Order } from './messages.js';
@@ -50,7 +50,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private readonly peers: Peers;
   private readonly readiness: Readiness;
   private readonly delegate: Delegate;
-  private readonly delivery = new Delivery();
+  private readonly heartbeat: Heartbeat;
   private readonly owned = new Map<string, OwnedOperation>();
   private readonly races: Races;
   /** By node in lower case, whether it has stopped cleanly with active resources. */
@@ -61,8 +61,6 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   /** The time of the current step, for searches that began in an earlier one. */
   private now = 0;
   private isQuorate = false;
-  /** While there is no quorum: the operations that were pending when it was lost. */
-  private interrupted: readonly string[] = [];
   private effects: FencerEffect[] = [];
 
   constructor(private readonly settings: FencerSettings) {
@@ -84,6 +82,18 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       log: this.log,
       notify: (event) => this.notify(event),
     });
+    this.heartbeat = new Heartbeat({
+      boot: settings.boot,
+      local: this.local,
+      peers: this.peers,
+      history: this.history,
+      owned: this.owned,
+      races: this.races,
+      now: () => this.now,
+      send: (message) => this.send(message),
+      log: this.log,
+      lost: (fencers) => this.handleLostPeers(fencers),
+    });
     this.readiness = new Readiness(!settings.followsCib);
     this.delegate = new Delegate(this.local, this.readiness, {
       node: settings.node,
@@ -95,16 +105,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   get deadline(): number | undefined {
-    return earliest(this.local.deadline, this.delegate.searches.deadline, this.heartbeatDeadline, this.races.deadline);
-  }
-
-  /**
-   * When the next heartbeat is due. An operation's timeout also triggers a heartbeat, and takes effect only once that
-   * heartbeat has been delivered back to this node.
-   */
-  private get heartbeatDeadline(): number | undefined {
-    if (this.delivery.isHeartbeatInFlight) return undefined;
-    return earliest(...[this.peers, ...this.owned.values()].map(({ deadline }) => deadline));
+    return earliest(this.local.deadline, this.delegate.searches.deadline, this.heartbeat.deadline, this.races.deadline);
   }
 
   step(event: FencerEvent | Tick, now: number): readonly FencerEffect[] {
@@ -113,7 +114,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     this.handle(event, now);
     this.readiness.release();
     this.races.review(now);
-    this.announceSwitching(now);
+    this.heartbeat.announceSwitching(now);
     for (const operation of [...this.owned.values()]) operation.review(now);
     const pending = this.history.pending.map(({ action }): PendingFencing => {
       const race = this.races.get(action.id)?.wait;
@@ -198,37 +199,20 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   }
 
   private tick(now: number): void {
-    if (now >= (this.heartbeatDeadline ?? Infinity)) this.heartbeat(now);
+    this.heartbeat.tick(now);
     this.local.tick(now);
     this.races.outage.tick(now);
     this.delegate.searches.tick(now);
   }
 
   private changeQuorum(isQuorate: boolean): void {
-    if (isQuorate) this.interrupted = [];
+    if (isQuorate) this.heartbeat.interrupted = [];
     else if (this.isQuorate) {
-      this.interrupted = this.history.pending.map(({ operation }) => operation.id);
+      this.heartbeat.interrupted = this.history.pending.map(({ operation }) => operation.id);
       for (const operation of this.owned.values()) operation.hasLostQuorum = true;
     }
     this.isQuorate = isQuorate;
   }
-
-  /**
-   * Notifies the peers before an agent fences or unfences a node, so that they keep the operation pending. If this host was
-   * paused, the round trip also delivers the events that it missed before the agent runs.
-   */
-  private announceSwitching(now: number): void {
-    const { local, delivery, peers } = this;
-    if (!local.needsAnnouncement && !delivery.isHeartbeatInFlight && peers.areInSync)
-      local.runAnnounced(this.refusalReason, now);
-    if (local.needsAnnouncement) this.sendHistory(this.history.pending);
-  }
-
-  private refusalReason = (operation: string): string | undefined => {
-    const owner = this.history.get(operation)?.owner;
-    if (owner !== undefined && !this.peers.fencers.includes(owner)) return `Fencer of ${owner} was lost`;
-    return this.interrupted.includes(operation) ? 'Quorum was lost' : undefined;
-  };
 
   private register({ ticket, device }: FencerEvent & { kind: 'register' }): void {
     this.local.register(device, 'client');
@@ -327,44 +311,9 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     // One member sends the finished operations. All send the pending ones, in case that member fails first.
     const reporter = nodes.find((peer) => !joined.includes(peer)) ?? nodes[0];
     if (joined.length > 0)
-      this.sendHistory(reporter === node || joined.includes(node) ? this.history.export() : this.history.pending);
-    // Send a new heartbeat: the earlier one could return before this change's effects, such as quorum loss, are known.
-    else if (this.delivery.isHeartbeatInFlight) this.sendHistory(this.history.pending);
+      this.heartbeat.send(reporter === node || joined.includes(node) ? this.history.export() : this.history.pending);
+    else this.heartbeat.renew();
     this.handleLostPeers(left);
-  }
-
-  private sendHistory(entries: readonly Entry[]): void {
-    const serial = this.delivery.sent(this.now);
-    const switching = this.local.switching(this.now);
-    this.local.needsAnnouncement = false;
-    this.send({
-      kind: 'history',
-      entries,
-      boot: this.settings.boot,
-      serial,
-      switching,
-    });
-  }
-
-  private heartbeat(now: number): void {
-    const { pending } = this.history;
-    this.sendHistory(pending);
-    if (now < (this.peers.deadline ?? Infinity)) return;
-    const silent = this.peers.countInterval(pending.length > 0);
-    for (const peer of silent) this.log('warning', `The fencer of ${peer} does not respond; continuing without it`);
-    this.handleLostPeers(silent);
-  }
-
-  private heartbeatReturned(now: number): void {
-    const stall = this.delivery.returned(now);
-    if (stall > 0) this.peers.deadline = undefined;
-    if (this.delivery.hasJustResumed) this.sendHistory(this.history.pending);
-    for (const [id, operation] of [...this.owned]) {
-      operation.postpone(stall);
-      // An agent that had to queue for its device still has its own timeout.
-      if (this.peers.isSwitching(id) || this.races.get(id)?.isHolding) operation.awaitAgent(now, HEARTBEAT_INTERVAL_MS);
-      operation.tick(now);
-    }
   }
 
   private handleLostPeers(fencers: readonly string[]): void {
@@ -428,7 +377,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
       case 'history':
         this.peers.historyReceived(from, message);
         this.mergeHistory(message.entries);
-        if (from === this.settings.node && this.delivery.isLatest(message.serial)) this.heartbeatReturned(now);
+        if (from === this.settings.node) this.heartbeat.returned(message.serial, now);
         break;
       case 'forget-history':
         this.history.forget(message.target);
