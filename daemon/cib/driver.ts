@@ -1,9 +1,7 @@
 import { needsAcl } from '../../cib/acl/acl.js';
 import { Cib } from '../../cib/document/cib.js';
-import { publishProvisional } from '../../cib/document/provisional.js';
-import { FAILED_ROLLBACK, type FailedRollback, failureNotice } from '../../cib/document/trial.js';
 import type { OperationOutput } from '../../cib/operations/perform.js';
-import type { LeaseRequest, Request, SecretRequest } from '../../cib/operations/request.js';
+import type { Request, SecretRequest } from '../../cib/operations/request.js';
 import { endsTrial, isChange } from '../../cib/operations/table.js';
 import { isTrue } from '../../cib/options/boolean.js';
 import { changedIds } from '../../cib/patch/changed-ids.js';
@@ -21,20 +19,18 @@ import { secretSetName } from '../../lib/store/secret-sets.js';
 import { acceptingJob, changeBeforeConfirmation } from './acceptance.js';
 import { Core } from './core.js';
 import { LiveDocument } from './document.js';
-import { Losses } from './dropped.js';
 import type { CommittedUpdate, Effect, Event, Performed, Settings } from './effects.js';
 import { fencingStateOf } from './fencing-state.js';
 import { Interests } from './interests.js';
 import { LateEdit, loadEditMerge } from './late-edit.js';
-import { LeaseFile } from './lease-file.js';
+import { LeaseDriver, type LeaseHost } from './lease-driver.js';
 import { asRollbackOf, isFinalWrite } from './lease-steps.js';
-import { LeaseWatch } from './lease-watch.js';
-import { MAX_NOTICES, NoticeFile, type NoticeKind } from './notice-file.js';
+import { Notices } from './notices.js';
 import { type Job, NO_CLIENT, type OpenOrdering, type Ordering } from './ordering.js';
+import type { DriverParts } from './parts.js';
 import { SecretsDriver, type SecretsHost } from './secrets/driver.js';
 import { deletedSecret } from './secrets/requests.js';
 import { SetStorage } from './secrets/storage.js';
-import { storageNotices } from './storage-notices.js';
 import { Writer, type WriterOptions } from './writer.js';
 
 const STALLED = 'waiting for the cluster layer, which delivers nothing until it has found out which nodes are lost';
@@ -46,18 +42,10 @@ const EDIT_ORIGIN = { user: 'root', client: 'cluster', command: 'apply the edit 
 /** The client id under which this daemon submits an edit. */
 const OWN_CLIENT = -3;
 
-const FAILED_ROLLBACKS: NoticeKind<FailedRollback> = {
-  file: 'failed-rollbacks',
-  name: FAILED_ROLLBACK,
-  noticeOf: failureNotice,
-};
-
 /** The driver's injected dependencies. */
-export interface CibHost extends Omit<WriterOptions, 'historyBytes'>, SecretsHost {
+export interface CibHost extends Omit<WriterOptions, 'historyBytes'>, SecretsHost, LeaseHost {
   readonly settings: Settings & { readonly historyBytes: number };
   readonly openOrdering: OpenOrdering;
-  /** Runs the process that reverts a lease, until it exits. */
-  runRollback(revision: string): Promise<void>;
 }
 
 /** The recipient of replies. Calls after it has disconnected have no effect. */
@@ -76,9 +64,8 @@ export class Driver {
   private readonly clientsToFlush = new Set<Client>();
   private readonly interests = new Interests();
   private readonly core: Core;
-  private readonly dropped: Losses;
-  private readonly failedRollbacks: NoticeFile<FailedRollback>;
-  private readonly watch: LeaseWatch;
+  private readonly notices: Notices;
+  private readonly leases: LeaseDriver;
   private readonly secrets: SecretsDriver;
   private secretSets!: SetStorage;
   private ordering!: Ordering;
@@ -89,9 +76,6 @@ export class Driver {
   private events: Event[] = [];
   /** Changes that arrived before the term allowed them. They are resubmitted at the next tick. */
   private readonly postponed: Job[] = [];
-  private readonly leaseFile: LeaseFile;
-  /** The file that was rejected at the start, until this node's name is known for its notice. */
-  private rejected: Element | undefined;
   private onIdle: (() => void) | undefined;
   /** Called when an asynchronous request starts and ends. Other requests wait meanwhile. */
   onBusy: (busy: boolean) => void = () => {};
@@ -104,9 +88,14 @@ export class Driver {
     leases: readonly Lease[],
   ) {
     this.core = new Core(host.settings, sequence, pending, leases);
-    this.dropped = new Losses(host);
-    this.failedRollbacks = new NoticeFile(FAILED_ROLLBACKS, host);
-    this.watch = new LeaseWatch(host.now());
+    const parts = (): DriverParts => ({
+      document,
+      ordering: this.ordering,
+      writer: this.writer,
+      submit: (request) => this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN }),
+    });
+    this.notices = new Notices(host, parts);
+    this.leases = new LeaseDriver(host, this.core, leases, parts);
     this.secrets = new SecretsDriver(host, document.secrets !== undefined, () => ({
       document,
       ordering: this.ordering,
@@ -114,7 +103,6 @@ export class Driver {
       refuse: (job, error) => this.refuse(job, error),
     }));
     this.performed = sequence;
-    this.leaseFile = new LeaseFile(host.files, host.directory, leases);
   }
 
   /**
@@ -132,9 +120,7 @@ export class Driver {
     const document = new LiveDocument(new Cib(root), terms, log, secrets);
     const leases = await readLeases(files, directory, sequence, document.version);
     const driver = new Driver(host, document, sequence, pending, leases);
-    driver.rejected = recovered.rejected;
-    await driver.dropped.load();
-    await driver.failedRollbacks.load();
+    await driver.notices.load(recovered.rejected);
     const step = (event: Event): void => driver.step(event);
     const options = { ...host, historyBytes: settings.historyBytes };
     driver.writer = new Writer(options, sequence, digest, step, () => driver.checkIdle());
@@ -179,7 +165,8 @@ export class Driver {
   }
 
   private submitSecret(job: Job, { droppedAt, ...secret }: SecretRequest): void {
-    const { value } = droppedAt === undefined ? secret : (this.dropped.secrets.find({ ...secret, droppedAt }) ?? {});
+    const { value } =
+      droppedAt === undefined ? secret : (this.notices.dropped.secrets.find({ ...secret, droppedAt }) ?? {});
     if (droppedAt !== undefined && value === undefined)
       this.refuse(job, new CibError('ENXIO', 'This node no longer has the dropped value of the secret: set it again'));
     else this.secrets.submit({ ...job, request: { ...job.request, secret: { ...secret, value } } });
@@ -203,25 +190,9 @@ export class Driver {
   }
 
   private nameOwner(client: number, id: number): void {
-    const owner = new Element('owner', { id: this.watch.nameOf(client, this.ordering.node) });
+    const owner = new Element('owner', { id: this.leases.nameOf(client) });
     this.client(client)?.done(id, this.version, [serialize(owner)]);
     this.flush();
-  }
-
-  private submitStep(lease: LeaseRequest): void {
-    this.submit(NO_CLIENT, 0, { operation: 'rollback', lease, origin: ORIGIN });
-  }
-
-  private watchLeases(): void {
-    const { host, watch } = this;
-    for (const effect of watch.tick(this.core, this.ordering, host.now())) {
-      if (effect.kind === 'step') this.submitStep(effect.lease);
-      else
-        void host
-          .runRollback(effect.revision)
-          .catch((error: Error) => host.log('error', `Could not start the rollback: ${error.message}`))
-          .then(() => watch.ended(effect.revision));
-    }
   }
 
   subscribe(client: number, interest?: Interest): void {
@@ -233,9 +204,8 @@ export class Driver {
     this.clients.delete(client);
     this.interests.forget(client);
     this.step({ kind: 'gone', client });
-    const losses = this.watch.gone(client, this.core);
     // A client can be evicted in the middle of a step. The next tick then reports it.
-    if (!this.onIdle && this.events.length === 0) for (const loss of losses) this.submitStep(loss);
+    this.leases.gone(client, !this.onIdle && this.events.length === 0);
   }
 
   tick(): void {
@@ -253,31 +223,14 @@ export class Driver {
     this.writer.flush();
     this.noteFencing();
     this.ordering.tick();
-    const { leads, peers, isStalled } = this.ordering;
+    const { peers, isStalled } = this.ordering;
     if (isStalled) for (const job of this.ordering.undelivered) this.explainDelay(job, STALLED);
     for (const job of this.postponed.splice(0)) this.ordering.submit(job);
     this.step({ kind: 'tick', now: this.host.now(), isStalled });
-    if (peers) this.watchLeases();
-    if (peers && this.rejected) {
-      this.dropped.recordRejected(this.rejected, this.document.element, peers.self);
-      this.rejected = undefined;
-    }
+    if (peers) this.leases.tick();
+    this.notices.recordRejected();
     this.secrets.tick();
-    this.examineLosses();
-    this.publishNotices(this.dropped.changes);
-    this.publishNotices(this.dropped.configurations);
-    this.pruneDroppedSecrets();
-    this.publishNotices(this.failedRollbacks);
-    this.publishProvisional();
-    for (const request of peers ? storageNotices(this.document.element, peers, leads, this.core.storageFailure) : [])
-      this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
-  }
-
-  /** Members can differ in their objections, so the leader decides. The notice may outlast a leader that ignores it. */
-  private publishProvisional(): void {
-    const { leads, peers, isEstablished, provisional } = this.ordering;
-    const request = peers && (leads || isEstablished) && publishProvisional(this.document.element, provisional);
-    if (request) this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
+    this.notices.tick(this.core.storageFailure);
   }
 
   private explainDelay({ client, id }: Job, reason: string): void {
@@ -302,30 +255,9 @@ export class Driver {
     this.submit(OWN_CLIENT, 0, { ...edit.request, origin });
   }
 
-  /** Publishes notices in the status section. Runs at every tick, because a merge or cluster restart erases them. */
-  private publishNotices<Entry>(notices: NoticeFile<Entry>): void {
-    const request = notices.reconcile(this.document.element);
-    if (!notices.isSaved) this.writer.append({ run: () => notices.save() });
-    if (request) this.submit(NO_CLIENT, 0, { ...request, origin: ORIGIN });
-  }
-
-  private pruneDroppedSecrets(): void {
-    const { secrets, changes } = this.dropped;
-    secrets.retain(changes.entries);
-    if (!secrets.isSaved) this.writer.append({ run: () => secrets.save() });
-  }
-
-  /** Runs before the journal records the winning CIB, and again at each tick if a disk failure discards that task. */
-  private examineLosses(): void {
-    const { dropped, writer } = this;
-    if (!dropped.needsExamination) return;
-    const history = () => writer.history({ configuration: true, last: MAX_NOTICES }).catch(() => []);
-    writer.append({ run: async () => dropped.examine(await history()) });
-  }
-
   /** @throws CibError `EIO` if the journal lacks changes: an undo would then revert the wrong one */
   async history(range: HistoryRange): Promise<JournalEntry[]> {
-    if (range.dropped) return this.dropped.entries;
+    if (range.dropped) return this.notices.dropped.entries;
     // Changes are published before they are stored, so wait for the journal to catch up.
     await this.writer.catchUp();
     const failure = this.core.storageFailure;
@@ -355,7 +287,7 @@ export class Driver {
     const frozen = this.document.freeze(boot, hasFailed ? this.performed : this.writer.lastStored);
     // A CIB that is stored without its trial would count as confirmed.
     if (hasFailed) await writePending(files, directory, this.core.trial);
-    if (hasFailed) await this.leaseFile.write(this.version, this.core.leases, false);
+    if (hasFailed) await this.leases.storeAfterFailure();
     const { secrets } = this.document;
     if (secrets) await this.secretSets.write(secrets);
     await this.writer.save(frozen);
@@ -430,7 +362,7 @@ export class Driver {
         this.writer.append({ pending: effect.pending });
         return;
       case 'leases':
-        this.storeLeases(effect.leases);
+        this.leases.store(effect.leases);
         return;
       case 'custodians':
         this.writer.append({ run: () => writeCustodians(this.host.files, this.host.directory, effect.custodians) });
@@ -439,8 +371,7 @@ export class Driver {
         this.submit(NO_CLIENT, 0, { operation: 'bump', origin: ORIGIN });
         return;
       case 'rollback-failed':
-        this.failedRollbacks.add([effect.failure]);
-        this.publishNotices(this.failedRollbacks);
+        this.notices.rollbackFailed(effect.failure);
         return;
       case 'probe':
         void this.writer.probe(effect.after);
@@ -448,12 +379,6 @@ export class Driver {
       case 'log':
         this.host.log(effect.level, effect.text);
     }
-  }
-
-  private storeLeases(leases: readonly Lease[]): void {
-    const { version } = this;
-    const isCurrent = this.core.storageFailure === undefined;
-    this.writer.append({ run: () => this.leaseFile.write(version, leases, isCurrent) });
   }
 
   private append({ record, sequence, payload }: Extract<Effect, { kind: 'append' }>): void {
@@ -468,7 +393,7 @@ export class Driver {
   }
 
   private perform({ entry, pending, leases: known }: Extract<Effect, { kind: 'perform' }>): void {
-    const leases = known?.map((lease) => this.watch.marked(lease, this.ordering.node));
+    const leases = known?.map((lease) => this.leases.marked(lease));
     const report = (result: Performed) => {
       if (result.kind === 'ok' && result.change?.configuration) this.writer.markEnd();
       this.step({ kind: 'performed', result, now: this.host.now() });
@@ -477,7 +402,7 @@ export class Driver {
       if (change && (isAccepted ? change.configuration : change.payload.includes('crm_config'))) this.noteFencing();
       const job = entry.kind === 'request' ? entry.job : undefined;
       const deleted = result.kind === 'ok' && job && deletedSecret(job.request);
-      if (deleted) this.dropped.secrets.delete(deleted);
+      if (deleted) this.notices.dropped.secrets.delete(deleted);
       if (job?.request.secret || (result.kind === 'ok' && result.change?.configuration) || !job)
         this.secrets.performed(job, result.kind === 'ok');
     };
@@ -488,7 +413,7 @@ export class Driver {
       case 'discard-secrets':
         this.secrets.discard(entry.files);
         if (this.document.secrets) {
-          this.dropped.secrets.noteDiscarded(this.document.secrets.secrets);
+          this.notices.dropped.secrets.noteDiscarded(this.document.secrets.secrets);
           this.secretSets.discard();
         }
         this.document.secrets = undefined;
@@ -499,9 +424,9 @@ export class Driver {
       case 'install': {
         this.performed = entry.sequence;
         this.host.log('notice', 'Syncing the CIB from the cluster; the previous local CIB is kept in the history');
-        const notice = this.dropped.record(this.document, entry.document, this.ordering.peers?.self ?? '');
+        const notice = this.notices.dropped.record(this.document, entry.document, this.ordering.peers?.self ?? '');
         const edit = notice === undefined ? undefined : LateEdit.of(this.document, entry.document, notice);
-        this.examineLosses();
+        this.notices.examineLosses();
         report(this.document.install(entry, entry.term, this.host.now()));
         this.noteFencing();
         if (edit) this.submitEdit(edit);
