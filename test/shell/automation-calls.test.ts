@@ -6,7 +6,7 @@ import { lineOf } from '../../shell/main.js';
 import { parseCommandLine } from '../../shell/options.js';
 import { cibadmin } from '../../tools/cibadmin/main.js';
 import { crmDiff } from '../../tools/crm_diff.js';
-import { crmShadow } from '../../tools/crm_shadow.js';
+import { crmShadow } from '../../tools/crm_shadow/main.js';
 import { cibWith } from '../harness/cib.js';
 import { invoke } from '../harness/invoke.js';
 import { bench } from './harness.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { emptyCib } from '../../cib/document/empty.js';
 import { serializePretty } from '../../cib/xml/serialize.js';
-import { crmShadow } from '../../tools/crm_shadow.js';
+import { crmShadow } from '../../tools/crm_shadow/main.js';
 import { invoke } from '../harness/invoke.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'metronome-shadow-'));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { documentClient } from '../../../lib/clients/cib/document.js';
-import { crmShadow } from '../../../tools/crm_shadow.js';
+import { crmShadow } from '../../../tools/crm_shadow/main.js';
 import { review } from '../../../web/change/review.js';
 import { invoke } from '../../harness/invoke.js';
 import { pcs } from '../../harness/pcs.js';

@@ -11,7 +11,7 @@ import { rebaseShadow } from '../../../../../lib/editing/shadow/transfer.js';
 import { mergeOf } from '../../../../../lib/editing/shadow.js';
 import { Transaction } from '../../../../../lib/editing/transaction.js';
 import { cibadmin } from '../../../../../tools/cibadmin/main.js';
-import { crmShadow } from '../../../../../tools/crm_shadow.js';
+import { crmShadow } from '../../../../../tools/crm_shadow/main.js';
 import { invoke } from '../../../../harness/invoke.js';
 import { bench } from '../../../../shell/harness.js';
 import { startSite } from './site.js';

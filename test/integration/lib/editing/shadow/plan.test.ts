@@ -4,7 +4,7 @@ import assert from 'node:assert';
 import { appendFileSync } from 'node:fs';
 import t from 'tap';
 import { cibadmin } from '../../../../../tools/cibadmin/main.js';
-import { crmShadow } from '../../../../../tools/crm_shadow.js';
+import { crmShadow } from '../../../../../tools/crm_shadow/main.js';
 import { invoke } from '../../../../harness/invoke.js';
 import { bench, SMALL } from '../../../../shell/harness.js';
 import { startSite } from './site.js';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { cibadmin } from '../../../../../tools/cibadmin/main.js';
 import { crmAttribute } from '../../../../../tools/crm_attribute.js';
-import { crmShadow } from '../../../../../tools/crm_shadow.js';
+import { crmShadow } from '../../../../../tools/crm_shadow/main.js';
 import { invoke } from '../../../../harness/invoke.js';
 import { bench } from '../../../../shell/harness.js';
 import { startSite } from './site.js';
