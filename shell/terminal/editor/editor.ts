@@ -1,5 +1,6 @@
 import { type Paint, PLAIN } from '../../syntax/paint.js';
 import { Decoration, type Decorator } from './decoration.js';
+import { prefersVi } from './inputrc.js';
 import { type Input, Keyboard } from './keyboard.js';
 import type { Key } from './keys.js';
 import { BLANK, changed, type Editing, EMPTY, edited, insert, type Line, lineOf } from './line.js';
@@ -7,6 +8,7 @@ import { type Menu, menuRows, moved, narrowed, type Size } from './menu.js';
 import { PastedLines } from './pasted.js';
 import { PlainView } from './plain-view.js';
 import { Recall, Search } from './recall.js';
+import { Vi } from './vi.js';
 import { View } from './view.js';
 import { drawable, placeAfter } from './width.js';
 import { windowOf } from './window.js';
@@ -47,6 +49,9 @@ export class Editor {
   /** The last command line came with other lines. */
   wasPasted = false;
   private readonly view: View | PlainView;
+  private readonly vi: Vi | undefined;
+  /** The last search of the history. */
+  private search: Search | undefined;
   private editing: Editing = BLANK;
   private prompt = (): string => '';
   private paint = PLAIN;
@@ -72,6 +77,7 @@ export class Editor {
       if (!this.ended) output.write(isUtf8 ? text : text.replaceAll('…', '~'));
     };
     this.keyboard = new Keyboard(input, write, !isDumb);
+    this.vi = prefersVi(env) ? new Vi() : undefined;
     this.view = new (isDumb ? PlainView : View)(write, () => this.size.columns);
     output.on('resize', this.onResize).on('error', this.keyboard.end);
     process.on('SIGCONT', this.onResume);
@@ -137,6 +143,7 @@ export class Editor {
     this.prompt = typeof prompt === 'string' ? () => prompt : prompt;
     this.paint = help?.paint ?? PLAIN;
     this.editing = { ...BLANK, killed: this.editing.killed };
+    this.vi?.beginLine();
     const decorator = this.view instanceof View ? help?.decorator : undefined;
     const decoration: Decoration | undefined =
       decorator && new Decoration(decorator, () => this.decoration === decoration && this.draw());
@@ -242,6 +249,7 @@ export class Editor {
       const key = await this.keyboard.next();
       if (!key) return this.finish('end');
       if (this.menu && this.handledByMenu(this.menu, key)) continue;
+      if (this.handledByVi(key)) continue;
       const { text } = this.editing.line;
       switch (key.name) {
         case 'enter':
@@ -255,7 +263,8 @@ export class Editor {
           if (help) await this.complete(help);
           continue;
         case 'ctrl-r':
-          if (help) await this.searchHistory(help.history);
+        case 'find':
+          if (help) await this.searchHistory(help.history, key.name === 'find');
           continue;
       }
       const accepted = this.decoration?.acceptedBy(key.name);
@@ -270,6 +279,15 @@ export class Editor {
     this.view.finish(prompt, line, this.fitsScreen(prompt, line) ? this.decoration?.painted(line.text) : undefined);
     this.decoration = undefined;
     return answer;
+  }
+
+  private handledByVi(key: Key): boolean {
+    const step = this.vi?.press(this.editing, key);
+    if (!step) return false;
+    this.editing = step.editing;
+    this.keyboard.keys.unshift(...(step.keys ?? []));
+    this.draw();
+    return true;
   }
 
   private press(key: Key): void {
@@ -308,7 +326,7 @@ export class Editor {
 
   private draw(): void {
     if (this.announcements.length > 0) this.view.insertAbove(this.announcements.splice(0));
-    this.keyboard.wantsEscape = this.menu !== undefined || this.isDisplaying;
+    this.keyboard.wantsEscape = this.menu !== undefined || this.isDisplaying || this.vi !== undefined;
     this.drawn = this.overlay?.() ?? this.frame();
     this.view.draw(...this.drawn);
   }
@@ -357,7 +375,10 @@ export class Editor {
     else if (key === 'page-up') found = recall.older(text, beginning);
     else if (key === 'page-down') found = recall.newer(text, beginning);
     else if (key === 'alt-<') found = recall.oldest(text);
-    else if (key === 'alt-.' || key === 'alt-_') {
+    else if (key === 'find-older' || key === 'find-newer') {
+      this.search?.[key === 'find-older' ? 'older' : 'newer']();
+      found = this.search?.found;
+    } else if (key === 'alt-.' || key === 'alt-_') {
       const [word, replaced] = recall.lastWord(this.editing.last === 'argument');
       const before = {
         text: text.slice(0, cursor - replaced.length) + text.slice(cursor),
@@ -415,9 +436,13 @@ export class Editor {
     return true;
   }
 
-  /** Ctrl-R. A key that is not a search key accepts the match, and is then handled normally. */
-  private async searchHistory(history: readonly string[]): Promise<void> {
+  /**
+   * Ctrl-R. A key that is not a search key accepts the match, and is then handled normally.
+   * @param onlyFinds as after vi's `/`, Enter does not run the line yet
+   */
+  private async searchHistory(history: readonly string[], onlyFinds: boolean): Promise<void> {
     const search = new Search(history);
+    this.search = search;
     this.overlay = () => {
       const found = search.found ?? '';
       return [search.prompt, { text: found, cursor: Math.max(0, found.indexOf(search.text)) }];
@@ -434,7 +459,8 @@ export class Editor {
         const isAborted = key?.name === 'ctrl-g' || key?.name === 'ctrl-c' || search.found === undefined;
         if (isAborted) this.draw();
         else this.setLine(lineOf(search.found));
-        if (key && key.name !== 'ctrl-g' && key.name !== 'ctrl-c') this.keyboard.keys.unshift(key);
+        const isUsed = key?.name === 'ctrl-g' || key?.name === 'ctrl-c' || (onlyFinds && key?.name === 'enter');
+        if (key && !isUsed) this.keyboard.keys.unshift(key);
         return;
       }
     }

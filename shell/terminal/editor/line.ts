@@ -15,8 +15,9 @@ export const insert = ({ text, cursor }: Line, more: string): Line => ({
   cursor: cursor + more.length,
 });
 
-const left = ({ text, cursor }: Line): number => cursor - (characters(text.slice(0, cursor)).at(-1)?.length ?? 0);
-const right = ({ text, cursor }: Line): number => cursor + (characters(text.slice(cursor))[0]?.length ?? 0);
+export const left = ({ text, cursor }: Line): number =>
+  cursor - (characters(text.slice(0, cursor)).at(-1)?.length ?? 0);
+export const right = ({ text, cursor }: Line): number => cursor + (characters(text.slice(cursor))[0]?.length ?? 0);
 
 const WORD_BEFORE = /[\p{L}\p{N}]*[^\p{L}\p{N}]*$/u;
 const WORD_AFTER = /^[^\p{L}\p{N}]*[\p{L}\p{N}]*/u;
@@ -68,7 +69,7 @@ const KILLS: Record<string, Move> = {
   'alt-d': wordRight,
 };
 
-const deleteTo = ({ text, cursor }: Line, to: number): Line => {
+export const deleteTo = ({ text, cursor }: Line, to: number): Line => {
   const from = Math.min(cursor, to);
   const until = Math.max(cursor, to);
   return { text: text.slice(0, from) + text.slice(until), cursor: from };
