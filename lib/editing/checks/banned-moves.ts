@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Location } from '../../../cib/cluster/model/constraint.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { topResource, withAncestors, within } from '../../../cib/cluster/model/relations.js';
+import { groupOf, topResource, withAncestors, within } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { adoptPartition } from '../../../cib/document/partition.js';
@@ -49,7 +49,8 @@ function newMoves({ base, cib }: Edits): Element[] {
 /** The bans of a resource in a role from a node, and those of the resources that it must run with. */
 function bansOf(cluster: Cluster, moved: Resource, role: Role, node: Node, seen: Set<Resource>): Location[] {
   seen.add(moved);
-  const related = new Set<Resource>([...within(moved), ...withAncestors(moved)]);
+  const group = groupOf(moved);
+  const related = new Set<Resource>([...within(group?.colocated ? group : moved), ...withAncestors(moved)]);
   const applies = (each: Role): boolean => each === Role.unknown || each === role;
   const own = cluster.locations.filter(
     (ban) =>

@@ -1,7 +1,7 @@
 /** Constraints that cannot both hold are refused, however they name their resources. Near misses get a warning. */
 import t from 'tap';
 import { bench } from '../../../shell/harness.js';
-import { cibOf } from '../../scheduler/placed.js';
+import { cibOf, NOW } from '../../scheduler/placed.js';
 
 const RESOURCES = [...'abcdefx'].map((id) => `primitive ${id} Dummy`);
 const BASE = ['configure', ...RESOURCES, 'group g c d', 'tag both: a b', 'clone xs x', 'commit'];
@@ -33,7 +33,7 @@ t.test('colocations', async (t) => {
 
 t.test("a member's move is refused if its group cannot follow", async (t) => {
   const cib = cibOf({ nodes: ['alpha', 'beta'], resources: '', options: { 'stonith-enabled': 'false' } });
-  const { run, output } = bench(t.testdir(), { cib });
+  const { run, output } = bench(t.testdir(), { cib, now: NOW });
   await run(...BASE, 'location never c -inf: beta', 'commit', 'location cli-prefer-d d inf: beta', 'commit');
   t.match(output(), 'd cannot move to beta, because it is banned from that node by never');
 });
