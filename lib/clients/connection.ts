@@ -7,9 +7,9 @@ import { readError } from '../ipc/message.js';
 import { tryParseJson } from '../os/json.js';
 import type { Stream } from '../os/net/stream.js';
 import { nextSerial } from '../os/serial.js';
+import { inProcessDaemons } from './in-process.js';
 import { connectOnNode } from './listener.js';
 import { awaitReply } from './reply.js';
-import { standIns } from './stand-ins.js';
 
 /** A reply of any size comes as one frame. */
 const MAX_FRAME_BYTES = 0x7fff_ffff;
@@ -40,8 +40,8 @@ interface PendingRequest {
  * @throws CibError `ENOTCONN` if it does not run, `EACCES` if it does not serve this user
  */
 export async function connectDaemon(name: DaemonName, env: LocationEnvironment, program: string): Promise<Connection> {
-  const standIn = standIns.find?.();
-  if (standIn) return standIn.connect(name, program);
+  const daemons = inProcessDaemons.find?.();
+  if (daemons) return daemons.connect(name, program);
   const { stream } = await connectOnNode(name, env);
   return connectionOver(stream, program);
 }

@@ -25,8 +25,8 @@ import { byPlace, type Diagnostic, diagnosticAt, diagnosticOf } from './diagnost
 import { type Entries, type Entry, isMonitor, isXml, type Source } from './entries.js';
 import { keyOf, type Loaded, load } from './load.js';
 import { parameterMistakes } from './parameters.js';
+import { PLACEHOLDER_TYPE } from './placeholders.js';
 import { culpritSpan, pointAt, type Span } from './places.js';
-import { STAND_IN_TYPE } from './stand-ins.js';
 import type { Surroundings } from './surroundings.js';
 import { uncheckedAgents } from './unchecked.js';
 import { unreplacedVariables } from './unreplaced.js';
@@ -79,7 +79,7 @@ export interface Diagnosis {
   /** Sorted by place. */
   readonly diagnostics: readonly Diagnostic[];
   readonly entries: Entries;
-  /** The configuration that the statements give, with stand-ins for the unusable ones. */
+  /** The configuration that the statements give, with placeholders for the unusable ones. */
   readonly workspace: Workspace;
 }
 
@@ -137,7 +137,7 @@ export async function diagnose(sources: readonly Source[], given: Surroundings):
  * still has most of the cluster's primitives.
  */
 function isPart({ entries, workspace }: Loaded, cluster: Element): boolean {
-  const fences = ({ isFenceDevice, agent }: ResourceView): boolean => isFenceDevice && agent?.type !== STAND_IN_TYPE;
+  const fences = ({ isFenceDevice, agent }: ResourceView): boolean => isFenceDevice && agent?.type !== PLACEHOLDER_TYPE;
   const hasProperties = entries.all.some(({ kind }) => kind === PROPERTY);
   if (entries.all.length === 0 || hasProperties || configuredPrimitives(workspace.cib).some(fences)) return false;
   const stated = new Set(entries.all.flatMap(({ ids }) => ids));
@@ -166,7 +166,7 @@ function loadErrors({ errors, entries, workspace }: Loaded): Diagnostic[] {
 
 /** @param invalid receives the statements that violate the schema */
 async function verify(
-  { entries, workspace, standIns, knowsNodes, errors }: Loaded,
+  { entries, workspace, placeholders, knowsNodes, errors }: Loaded,
   { env, now, deployed }: Surroundings,
   invalid: Set<string>,
   firstFile: string,
@@ -187,10 +187,10 @@ async function verify(
     const blamed = blame.of(finding);
     if (!blamed && finding.level === 'note') return [];
     if (blamed && isViolation) invalid.add(keyOf(blamed.entry));
-    // A stand-in adds no ordering, so a cycle through it is real.
-    const isOnStandIn =
-      finding.code !== 'ordering-cycle' && blame.objectsOf(finding).some((id) => standIns.ids.has(id));
-    if (isOnStandIn || standIns.mayCause(finding)) return [];
+    // A placeholder adds no ordering, so a cycle through it is real.
+    const isOnPlaceholder =
+      finding.code !== 'ordering-cycle' && blame.objectsOf(finding).some((id) => placeholders.ids.has(id));
+    if (isOnPlaceholder || placeholders.mayCause(finding)) return [];
     if (blamed && isViolation && refused.has(blamed.entry)) return [];
     // The scheduler reports an invalid default for each resource that inherits it.
     if (blamed?.span && blamed.entry.kind?.defaultId !== undefined && isInheritable(finding)) {

@@ -8,13 +8,13 @@ import { Configuration, existingOf, Workspace } from '../../lib/editing/workspac
 import { adviseIntervals, findMetadata } from '../agents/complete.js';
 import { type Statement, splitStatements } from '../syntax/read.js';
 import { Entries, type Entry, type Source } from './entries.js';
-import { StandIns } from './stand-ins.js';
+import { Placeholders } from './placeholders.js';
 import type { Surroundings } from './surroundings.js';
 
 export interface Loaded {
   readonly entries: Entries;
   readonly workspace: Workspace;
-  readonly standIns: StandIns;
+  readonly placeholders: Placeholders;
   /** Syntax errors, and the statements that the configuration refuses. */
   readonly errors: readonly CibError[];
   /** The files or the surroundings define nodes, so any other name of a node is a mistake. */
@@ -27,7 +27,7 @@ export const keyOf = ({ file, line }: Entry | PlacedDraft): string => `${line} $
 /** A fencing topology for all nodes needs one. */
 const SOME_NODE = ['node'];
 
-/** @param skipped the statements to replace by stand-ins, by `keyOf` */
+/** @param skipped the statements to replace by placeholders, by `keyOf` */
 export async function load(
   sources: readonly Source[],
   { base, covered, context, env, deployed, opened }: Surroundings,
@@ -39,7 +39,7 @@ export async function load(
   const drafts = entries.drafts.filter((draft) => !skipped.has(keyOf(draft)));
   if (deployed) adoptReferencedIds(drafts, deployed);
   const workspace = new Workspace(base);
-  const standIns = new StandIns();
+  const placeholders = new Placeholders();
   const errors = [...entries.errors];
   for (const { element } of drafts)
     await adviseIntervals(element, (resource) => findMetadata(resource, { env }), workspace);
@@ -52,11 +52,11 @@ export async function load(
   const renaming = opened && (await detectRename(workspace, async () => draftsIn(opened), drafts));
   workspace.edit((editor) => {
     for (const entry of entries.all.filter(isUnusable))
-      standIns.add(editor, { ...entry, ids: entry.ids.filter((id) => !isStated(id)) });
+      placeholders.add(editor, { ...entry, ids: entry.ids.filter((id) => !isStated(id)) });
     const refuse = (error: CibError): void => void errors.push(error);
     const onOmitted = ({ kind, element, file, line }: PlacedDraft): void => {
       const entry = entries.at(file, line);
-      if (entry) standIns.add(editor, { ...entry, kind, ids: [idOf(kind, element)] });
+      if (entry) placeholders.add(editor, { ...entry, kind, ids: [idOf(kind, element)] });
     };
     const onDangling = (dangling: readonly CibError[]): void => dangling.forEach(refuse);
     const shown =
@@ -70,14 +70,20 @@ export async function load(
       return [];
     }
   });
-  // A statement that refers to itself is the cause of its own stand-in.
+  // A statement that refers to itself is the cause of its own placeholder.
   const defines = (entry: Entry | undefined, id: string): boolean =>
     entry?.kind !== undefined && entry.ids.includes(id);
   const isFollowUp = ({ code, place: { word = '', file, line = 0 } }: CibError): boolean =>
-    code === 'ENXIO' && standIns.ids.has(word) && !defines(entries.at(file, line), word);
+    code === 'ENXIO' && placeholders.ids.has(word) && !defines(entries.at(file, line), word);
   const knowsNodes = context.nodes().length > 0 || entries.all.some(({ kind }) => kind === NODE);
   const own = errors.filter((error) => !isFollowUp(error));
-  return { entries, workspace, standIns, knowsNodes, errors: opened ? withoutHidden(own, entries, opened, base) : own };
+  return {
+    entries,
+    workspace,
+    placeholders,
+    knowsNodes,
+    errors: opened ? withoutHidden(own, entries, opened, base) : own,
+  };
 }
 
 const textOf = ({ comments, line }: Statement): string => [...comments, line.text].join('\n');

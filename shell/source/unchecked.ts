@@ -12,8 +12,8 @@ import type { Environment } from '../../lib/os/environment.js';
 import { expanded } from '../grammar/variables.js';
 import { type Diagnostic, diagnosticAt } from './diagnostic.js';
 import type { Entries } from './entries.js';
+import { PLACEHOLDER_TYPE } from './placeholders.js';
 import { wordsIn } from './places.js';
-import { STAND_IN_TYPE } from './stand-ins.js';
 import type { Surroundings } from './surroundings.js';
 
 /** Names each agent without metadata at its first use. That is a warning for a typo, or if the snapshot lacks it. */
@@ -30,7 +30,7 @@ export async function uncheckedAgents(
       const namesAgent = entry.kind && (kind === PRIMITIVE || kind === TEMPLATE) && !element.has('template');
       const agent = namesAgent ? agentOf(resourceView(element)) : undefined;
       const name = agent && agentText(agent);
-      if (!agent || !name || agent.type === STAND_IN_TYPE || seen.has(name)) continue;
+      if (!agent || !name || agent.type === PLACEHOLDER_TYPE || seen.has(name)) continue;
       seen.add(name);
       if (await findAgent(agent, env)) continue;
       const isMissing =

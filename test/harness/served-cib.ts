@@ -2,7 +2,7 @@
 import type { Test } from 'tap';
 import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
-import { standIns } from '../../lib/clients/stand-ins.js';
+import { inProcessDaemons } from '../../lib/clients/in-process.js';
 import { localDaemons } from '../../lib/command/daemons.js';
 import { rollBackOverdue } from '../../lib/outcome/adopt.js';
 import { CibManager } from '../laws/promises/cluster/cib-manager.js';
@@ -26,12 +26,12 @@ export async function serveCib(
     settle(rollback);
     await rollback;
   });
-  standIns.find = () => ({
+  inProcessDaemons.find = () => ({
     openCib: async (program) => manager.open(program, commandLine()),
     connect: () => Promise.reject(new CibError('ENOTCONN')),
   });
   t.teardown(() => {
-    delete standIns.find;
+    delete inProcessDaemons.find;
   });
   return {
     async expire() {

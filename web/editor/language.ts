@@ -32,7 +32,7 @@ export const STATEMENTS: readonly StatementHelp[] = visibleIn(CONFIGURE)
 /** A diagnosis reports only what the text adds to the draft, but the commit compares with the cluster. */
 async function withFindingsOf(draft: Edits, project: Project, client: CibClient): Promise<Diagnostic[]> {
   const { diagnostics, entries, workspace, surroundings } = project;
-  // After an error, the workspace may have stand-ins.
+  // After an error, the workspace may have placeholders.
   const hasError = diagnostics.some(({ severity }) => severity === 'error');
   const saved =
     hasError && surroundings.opened && new Set(splitStatements(surroundings.opened).map(({ line }) => line.text));

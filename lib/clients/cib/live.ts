@@ -6,10 +6,10 @@ import { helloId } from '../../ipc/handshake.js';
 import { readError } from '../../ipc/message.js';
 import type { Stream } from '../../os/net/stream.js';
 import { nextSerial } from '../../os/serial.js';
+import { inProcessDaemons } from '../in-process.js';
 import { connectOnNode } from '../listener.js';
 import { oursOrPacemakers } from '../pacemaker/fallback.js';
 import { awaitReply } from '../reply.js';
-import { standIns } from '../stand-ins.js';
 import type {
   ClientEnvironment,
   HistoryRange,
@@ -46,8 +46,8 @@ export async function openLive(env: ClientEnvironment, program: string, about: A
 }
 
 async function openOurs(env: ClientEnvironment, program: string, about: About): Promise<LiveClient> {
-  const standIn = standIns.find?.();
-  if (standIn) return standIn.openCib(program, about.command);
+  const daemons = inProcessDaemons.find?.();
+  if (daemons) return daemons.openCib(program, about.command);
   const { stream, path } = await connectOnNode('cib', env);
   const client = new Connection(stream, path, (env.OCF_RESOURCE_INSTANCE ?? env.DRBD_RESOURCE) !== undefined);
   client.sendHello(env, program, about);

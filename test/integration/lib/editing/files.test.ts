@@ -2,7 +2,7 @@
 import t from 'tap';
 import { isChange } from '../../../../cib/operations/table.js';
 import { withCall } from '../../../../lib/clients/cib/forced.js';
-import { standIns } from '../../../../lib/clients/stand-ins.js';
+import { inProcessDaemons } from '../../../../lib/clients/in-process.js';
 import { cluster, definition } from './files-site.js';
 
 const APPLY = 'crm configure apply $HOME/f';
@@ -149,9 +149,9 @@ for (const [save, write] of [
 for (const write of ['cibadmin --replace --xml-file $HOME/f', 'pcs cluster cib-push $HOME/f'])
   t.test(`${write} keeps a change that arrives before any of its requests`, async (t) => {
     const { run, must, edit, show } = await cluster(t);
-    const find = standIns.find as NonNullable<typeof standIns.find>;
+    const find = inProcessDaemons.find as NonNullable<typeof inProcessDaemons.find>;
     let before = async (_isWrite: boolean): Promise<void> => {};
-    standIns.find = () => {
+    inProcessDaemons.find = () => {
       const found = find() as NonNullable<ReturnType<typeof find>>;
       const openCib: typeof found.openCib = async (...given) => {
         const client = await found.openCib(...given);

@@ -1,7 +1,7 @@
 /** The journal records who has written each value, and the rules for files follow that record. */
 import t from 'tap';
 import { parseXml } from '../../../../cib/xml/parse.js';
-import { standIns } from '../../../../lib/clients/stand-ins.js';
+import { inProcessDaemons } from '../../../../lib/clients/in-process.js';
 import { cluster, definition } from './files-site.js';
 
 const APPLY = 'crm configure apply $HOME/f';
@@ -294,7 +294,7 @@ t.test('a pipe names what it reverts of an earlier pipe, and a file not what it 
 t.test("the push of an unedited file is not refused for an agent's change, and keeps it", async (t) => {
   const { run, must, show } = await cluster(t);
   await must('pcs cluster cib $HOME/f');
-  const client = await standIns.find?.()?.openCib('crm_attribute', undefined);
+  const client = await inProcessDaemons.find?.()?.openCib('crm_attribute', undefined);
   const input = parseXml('<nvpair id="db-instance_attributes-size" value="9"/>');
   await client?.call({ operation: 'modify', input, note: { origins: [{ kind: 'agent' }] } });
   await must(PUSH);
@@ -307,7 +307,7 @@ t.test('origins name values, but contain none, and do not list those of a load',
   const { must, write } = await cluster(t);
   write(definition('password=sesame', 2));
   await must('crm configure\nload update $HOME/f\nset app.params.port 7\ncommit');
-  const client = await standIns.find?.()?.openCib('test', undefined);
+  const client = await inProcessDaemons.find?.()?.openCib('test', undefined);
   const entry = (await client?.history({ last: 1 }))?.[0];
   t.matchOnly(entry?.origins, [
     { kind: 'load', method: 'update', place: /:\/.*\/f$/ },

@@ -1,5 +1,5 @@
 /** What a case needs of a cluster, whether that is played or consists of the simulated daemons. */
-import type { StandInDaemons } from '../../../../lib/clients/stand-ins.js';
+import type { InProcessDaemons } from '../../../../lib/clients/in-process.js';
 import type { Reality } from '../../../simulator/agents.js';
 import type { Timeline } from '../../../simulator/timeline.js';
 
@@ -12,7 +12,7 @@ export interface AgentCall {
 }
 
 /** A process on a node, with its connections to the daemons. */
-export interface Client extends StandInDaemons {
+export interface Client extends InProcessDaemons {
   /** Closes the connections. */
   exit(): void;
   /** The listener is called if the node goes down. */

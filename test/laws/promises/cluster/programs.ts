@@ -5,7 +5,7 @@ import type { Request } from '../../../../cib/operations/request.js';
 import { endsTrial, isChange } from '../../../../cib/operations/table.js';
 import type { LiveClient } from '../../../../lib/clients/cib/client.js';
 import type { Connection } from '../../../../lib/clients/connection.js';
-import { type StandInDaemons, standIns } from '../../../../lib/clients/stand-ins.js';
+import { type InProcessDaemons, inProcessDaemons } from '../../../../lib/clients/in-process.js';
 import type { DaemonName } from '../../../../lib/ipc/location.js';
 import { EPOCH_MS } from '../../../simulator/host.js';
 import type { Moment } from '../cases/case.js';
@@ -14,7 +14,7 @@ import type { Client, Cluster } from './cluster.js';
 const TIME_LIMIT_MS = 4 * 3_600_000;
 
 const current = new AsyncLocalStorage<Program>();
-standIns.find = () => current.getStore();
+inProcessDaemons.find = () => current.getStore();
 
 /** Thrown at each step of a program that is dead, so that its stack unwinds without any effect. */
 export class Killed extends Error {}
@@ -22,7 +22,7 @@ export class Killed extends Error {}
 const isWrite = ({ operation, options }: Request): boolean =>
   (isChange(operation) || endsTrial(operation)) && !options?.dryRun;
 
-export class Program implements StandInDaemons {
+export class Program implements InProcessDaemons {
   isDead = false;
   /** The program waits for it. */
   beforeStep = async (_step: Moment['step']): Promise<void> => {};

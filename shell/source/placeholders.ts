@@ -1,4 +1,4 @@
-/** Stand-ins for the objects whose statements have errors, so that other statements get no errors because of them. */
+/** Placeholders for the objects whose statements have errors, so that other statements get no errors because of them. */
 
 import { Element } from '../../cib/xml/element.js';
 import type { CheckFinding } from '../../lib/editing/checks.js';
@@ -8,7 +8,7 @@ import { expanded } from '../grammar/variables.js';
 import { type Entry, isMonitor } from './entries.js';
 import { NAME } from './places.js';
 
-export const STAND_IN_TYPE = '-stand-in';
+export const PLACEHOLDER_TYPE = '-placeholder';
 
 /** A primitive whose agent is a fence agent, a template, or still missing. */
 const MAY_FENCE = /^\S+\s+\S+(?:\s*$|\s+["']?(?:stonith|fence|external|@))/;
@@ -16,7 +16,7 @@ const FENCING_SWITCH = /(?:stonith|fencing)-enabled/;
 /** A statement can define an id or a node in a value, as in `$id=shared` and `remote-node=guest`. */
 const VALUE = new RegExp(`(?<==["']?)${NAME.source}`, 'gu');
 
-export class StandIns {
+export class Placeholders {
   /** The ids of the objects that have no usable statement. */
   readonly ids = new Set<string>();
   private readonly mayBeDefined = new Set<string>();
@@ -34,7 +34,7 @@ export class StandIns {
       if (!isValidId(id) || editor.ids.has(id)) continue;
       const standard = /^xml\s/i.test(text) || MAY_FENCE.test(text) ? 'stonith' : 'lsb';
       const name = kind === TEMPLATE ? 'template' : 'primitive';
-      editor.insert(editor.section('resources'), new Element(name, { id, class: standard, type: STAND_IN_TYPE }));
+      editor.insert(editor.section('resources'), new Element(name, { id, class: standard, type: PLACEHOLDER_TYPE }));
     }
   }
 

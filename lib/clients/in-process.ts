@@ -3,11 +3,11 @@ import type { DaemonName } from '../ipc/location.js';
 import type { LiveClient } from './cib/client.js';
 import type { Connection } from './connection.js';
 
-export interface StandInDaemons {
+export interface InProcessDaemons {
   /** @param command the command line, for the journal */
   openCib(program: string, command: string | undefined): Promise<LiveClient>;
   connect(name: DaemonName, program: string): Promise<Connection>;
 }
 
 /** `find` is asked for each new connection. The product never sets it. */
-export const standIns: { find?: () => StandInDaemons | undefined } = {};
+export const inProcessDaemons: { find?: () => InProcessDaemons | undefined } = {};
