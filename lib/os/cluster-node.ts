@@ -39,6 +39,8 @@ export interface NodeProgramOptions {
   readonly input?: string | Uint8Array | undefined;
   /** The program runs in a private directory, where the file of this name has the input. */
   readonly inputFile?: string | undefined;
+  /** After a success, the file of this name in that directory takes the place of the standard output. */
+  readonly outputFile?: string | undefined;
 }
 
 /** What takes the place of local sockets and processes. Without a connection, it fails with CibError `ENOTCONN`. */

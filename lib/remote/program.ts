@@ -8,13 +8,14 @@ import { printing, type ShellReply } from './shell.js';
 const TIMEOUT_STATUSES = [124, 137];
 
 function scriptFor(file: string, args: readonly string[], options: NodeProgramOptions): string {
-  const { env, timeout, input, inputFile } = options;
+  const { env, timeout, input, inputFile, outputFile } = options;
   const variables = Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`));
   const command = shellLine(['timeout', '-k', '1', String(timeout / 1000), 'env', '-i', ...variables, file, ...args]);
   if (input === undefined) return command;
   if (inputFile === undefined) return `${printing(input)} | ${command}`;
+  const output = outputFile === undefined ? '' : ` >/dev/null && cat ${shellLine([outputFile])}`;
   return `directory=$(mktemp -d) || exit; trap 'rm -rf "$directory"' EXIT
-cd "$directory" && ${printing(input)} > ${shellLine([inputFile])} && ${command}`;
+cd "$directory" && ${printing(input)} > ${shellLine([inputFile])} && ${command}${output}`;
 }
 
 function endOf({ status, stdout, stderr }: ShellReply): ProgramEnd {

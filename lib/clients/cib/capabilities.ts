@@ -28,8 +28,9 @@ export interface InstalledScheduler {
   /**
    * Run its `crm_simulate` on a CIB.
    * @param isSanitized secrets in the CIB are masked, so differences in them are ignored
-   * @returns the standard output
+   * @param outputFile a plain name, under which the arguments make it write a file
+   * @returns the standard output, or that file
    * @throws CibError with the command's message
    */
-  simulate(cib: Element, args: readonly string[], isSanitized?: boolean): Promise<string>;
+  simulate(cib: Element, args: readonly string[], isSanitized?: boolean, outputFile?: string): Promise<string>;
 }

@@ -3,7 +3,7 @@
 import { basename, join } from 'node:path';
 import { EXIT } from '../../../cib/result/codes.js';
 import { CibError, type ErrorCode } from '../../../cib/result/error.js';
-import { clusterNode } from '../../os/cluster-node.js';
+import { clusterNode, type NodeProgramOptions } from '../../os/cluster-node.js';
 import { nodeHas, nodeText } from '../../os/node-files.js';
 import type { ClientEnvironment } from '../cib/client.js';
 import { awaitReply } from '../reply.js';
@@ -19,10 +19,8 @@ export interface Commands {
   run(name: string, args: readonly string[], options?: RunOptions): Promise<string>;
 }
 
-interface RunOptions {
+interface RunOptions extends Pick<NodeProgramOptions, 'inputFile' | 'outputFile'> {
   readonly input?: string;
-  /** The command runs in a private directory, where the file of this name has the input. */
-  readonly inputFile?: string;
   readonly timeoutMs?: number;
   /** An exit status that is part of the answer, not a failure. */
   readonly answerStatus?: number;
@@ -76,10 +74,10 @@ async function run(
   options: RunOptions,
 ): Promise<string> {
   if (!isUpstreamBinary(file)) throw new CibError('ENOENT', `Pacemaker's ${file} is not installed`);
-  const { input, inputFile, timeoutMs: timeout = TIMEOUT_MS, answerStatus = 0 } = options;
+  const { input, inputFile, outputFile, timeoutMs: timeout = TIMEOUT_MS, answerStatus = 0 } = options;
   // Not the caller's environment, whose CIB_file or CIB_shadow would redirect the command.
   const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LC_ALL: 'C', CIB_user: user, ...options.env };
-  const settings = { env, timeout, input, inputFile };
+  const settings = { env, timeout, input, inputFile, outputFile };
   const program = clusterNode.remote?.start(file, args, settings) ?? executeHere(file, args, settings);
   const name = `Pacemaker's ${basename(file)}`;
   const end = await awaitReply(program.ended, name, program.kill);

@@ -1,5 +1,5 @@
 import { type ChildProcess, type ExecFileException, execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { NodeProgram, NodeProgramOptions } from '../../os/cluster-node.js';
@@ -17,7 +17,7 @@ function endOf(error: ExecFileException | null, printed: Printed): ProgramEnd {
 
 /** Runs one of Pacemaker's commands on this machine. Unlike `startProgram`, it needs no C library, and takes a CIB of any size. */
 export function executeHere(file: string, args: readonly string[], options: NodeProgramOptions): NodeProgram {
-  const { env, timeout, input = '', inputFile } = options;
+  const { env, timeout, input = '', inputFile, outputFile } = options;
   const cwd = inputFile && mkdtempSync(join(tmpdir(), 'simulate-'));
   let child: ChildProcess | undefined;
   const ended = new Promise<ProgramEnd>((resolve) => {
@@ -27,8 +27,12 @@ export function executeHere(file: string, args: readonly string[], options: Node
     );
     child.stdin?.on('error', () => {}).end(cwd ? '' : input);
   });
+  const withOutput = (end: ProgramEnd): ProgramEnd =>
+    cwd && outputFile && end.kind === 'exited' && end.status === 0
+      ? { ...end, stdout: readFileSync(join(cwd, outputFile), 'utf8') }
+      : end;
   return {
-    ended: ended.finally(() => cwd && rmSync(cwd, { recursive: true, force: true })),
+    ended: ended.then(withOutput).finally(() => cwd && rmSync(cwd, { recursive: true, force: true })),
     kill: () => void child?.kill(),
   };
 }

@@ -7,7 +7,7 @@ import { requireSupported } from './minimum.js';
 const INPUT_FILE = 'cib.xml';
 
 export const pacemakerScheduler = (commands: Commands): InstalledScheduler => ({
-  async simulate(cib, args, isSanitized = false) {
+  async simulate(cib, args, isSanitized = false, outputFile?: string) {
     try {
       // With --xml-file or --xml-pipe, crm_simulate assumes masked secrets and misses restarts for password changes.
       const source = isSanitized ? `--xml-file=${INPUT_FILE}` : '--live-check';
@@ -17,6 +17,7 @@ export const pacemakerScheduler = (commands: Commands): InstalledScheduler => ({
         env,
         input: serialize(cib),
         inputFile: INPUT_FILE,
+        outputFile,
       });
     } catch (error) {
       const version = await commands.run('crm_simulate', ['--version']).catch(() => '');

@@ -2,6 +2,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { upgradeConfigured } from '../../../cib/upgrade/configured.js';
 import type { Element } from '../../../cib/xml/element.js';
+import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import type { AgentModel } from '../../prediction/engine/agent-model.js';
 import { endsReaction, reactionTo, wholeTransition } from '../../prediction/engine/change.js';
@@ -9,7 +10,8 @@ import { schedule } from '../../scheduler/schedule.js';
 import { SimulatedCluster } from '../../simulation/simulated-cluster.js';
 import { simulateTransition } from '../../simulation/transition.js';
 import { withStatus } from '../impact/edits.js';
-import { editedCopy } from '../impact/preview.js';
+
+const OUTPUT_FILE = 'played.xml';
 
 /**
  * The state after the transition that the cluster's own scheduler calculates for a CIB, if every action succeeds.
@@ -24,10 +26,7 @@ export async function foresee(
   const options = { now, noCounts: true };
   const installed = await client.installedScheduler?.();
   const played = installed
-    ? await editedCopy(
-        cib,
-        async (file) => void (await installed.simulate(cib, ['--simulate', `--save-output=${file}`])),
-      )
+    ? parseXml(await installed.simulate(cib, ['--simulate', `--save-output=${OUTPUT_FILE}`], false, OUTPUT_FILE))
     : cib.clone();
   const { root } = await upgradeConfigured(played);
   const scheduled = installed ? undefined : schedule(root, options);

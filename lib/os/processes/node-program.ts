@@ -10,7 +10,7 @@ import { type ProgramEnd, startProgram } from './program.js';
 export function runOnNode(
   file: string,
   args: readonly string[],
-  { env, ...options }: Omit<NodeProgramOptions, 'inputFile'>,
+  { env, ...options }: Omit<NodeProgramOptions, 'inputFile' | 'outputFile'>,
   variables: Environment = {},
 ): Promise<ProgramEnd> {
   const { remote } = clusterNode;

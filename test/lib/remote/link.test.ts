@@ -56,6 +56,8 @@ t.test('an input file is in a private directory, which is removed', async (t) =>
   const { run } = open(t);
   const { stdout } = await run('sh', ['-c', 'cat in; stat -c %a .; pwd'], { input: 'x\n', inputFile: 'in' });
   t.match(stdout, /^x\n700\n/);
+  const copied = await run('sh', ['-c', 'echo noise; cp in out'], { input: 'y', inputFile: 'in', outputFile: 'out' });
+  t.equal(copied.stdout, 'y');
   t.match(await run('test', ['-e', stdout.split('\n')[2] ?? '']), { status: 1 });
 });
 
