@@ -61,6 +61,8 @@ function crmWords(correction: Exclude<Correction, { kind: 'confirm' }>): string[
     case 'start-nodes':
       return ['cluster', 'start', ...correction.nodes];
     case 'grant':
+      // Its repair is to make sure that no other site has the ticket.
+      return ['--force', 'site', 'ticket', 'grant', correction.ticket];
     case 'activate':
       return ['site', 'ticket', correction.kind, correction.ticket];
   }

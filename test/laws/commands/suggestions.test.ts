@@ -86,9 +86,6 @@ const suggestionsIn = (output: string): string[][] => [
   ]),
 ];
 
-/** Only the user knows that no other site has a ticket, so the suggestion must not have this option. */
-const confirmed = (line: string): string => line.replace(/^crm (?=site ticket grant)/, 'crm --force ');
-
 const random = new Random(SEED);
 
 for (const [name, trouble] of Object.entries(TROUBLES))
@@ -99,7 +96,7 @@ for (const [name, trouble] of Object.entries(TROUBLES))
       const suggestions = new Map<string, string[]>();
       for (const question of questions)
         for (const lines of suggestionsIn((await atPrompt(cib, [question])).output))
-          suggestions.set(lines.join('\n'), lines.map(confirmed));
+          suggestions.set(lines.join('\n'), lines);
       for (const [text, lines] of suggestions) {
         const about = `${text} (${shape}, SEED=${SEED})`;
         const typed = await atPrompt(cib, lines);

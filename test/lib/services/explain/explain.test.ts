@@ -245,7 +245,7 @@ t.test('the smallest change', (t) => {
       'grant the ticket',
       { resources: x, constraints: '<rsc_ticket id="tc" rsc="x" ticket="T"/>' },
       undefined,
-      'crm site ticket grant T',
+      'crm --force site ticket grant T',
     ],
     [
       'take away what holds it elsewhere',

@@ -99,7 +99,7 @@ const CASES: Readonly<Record<string, readonly [Incident, cause: string, fix: str
   'a revoked ticket': [
     REVOKED,
     'ticket site is not granted (constraint t)\n',
-    'make sure that no other site has the ticket site, then run `crm site ticket grant site`',
+    'make sure that no other site has the ticket site, then run `crm --force site ticket grant site`',
   ],
   'a ban of the configuration': [{ nodes: ['n1'], resources: x, constraints: ban('arbiter') }, 'arbiter', undefined],
   'an anti-colocation': [
