@@ -139,12 +139,16 @@ export function briefText(explanation: Explanation, now: number): string {
       lines: [...failureLines(true), ...reasons, ...tolerance].slice(0, 4),
       least: 1,
     },
-    { label: 'Set by', lines: authorLines(explanation, now).slice(0, 2), least: 1 },
+    { label: 'Set by', lines: authorLines(explanation, now).slice(0, outputs.length > 0 ? 1 : 2), least: 1 },
     { label: 'Waiting', lines: waits.slice(0, 2).map((wait) => `for ${waitSummary(wait)}`), least: 1 },
     { label: 'Failed', lines: failureLines(false).slice(0, 2), least: 1 },
     { label: 'Output', lines: outputLines(explanation), least: 1 },
     { label: 'Placed', lines: explanation.placement ?? [], least: 0 },
-    { label: 'Changed', lines: change && !change.isCause ? [authorText(change, now)] : [], least: 0 },
+    {
+      label: 'Changed',
+      lines: change && !change.isCause && !explanation.authors ? [authorText(change, now)] : [],
+      least: 0,
+    },
     {
       label: isWell && explanation.remedy && node !== undefined ? 'To move' : 'Fix',
       lines: fixLines(explanation),

@@ -80,7 +80,7 @@ export function explain(
     causes: runs ? [] : causeLines(causes),
     reasons: reasonsOf(withoutFailures(causes, failures), runs ? noted : []),
     failures,
-    settings: [...new Set(flattened(causes).flatMap(({ setBy }) => setBy ?? []))],
+    settings: [...new Set(flattened(causes).flatMap(({ setBy, because }) => (!because && setBy) || []))],
     missing: missingIn(account),
     standings: subject.primitives.map(standingOf),
     nodes: all,

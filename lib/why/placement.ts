@@ -87,9 +87,9 @@ function placementOf(subject: Subject, asked?: string, followers: readonly strin
 }
 
 export function withPlacement(cluster: Cluster, explanation: Explanation): Explanation {
-  const { resource, node, runs, missing, nodes } = explanation;
+  const { resource, node, state, runs, missing, nodes } = explanation;
   const isAllowed = runs || nodes.some((each) => each.node === node && (each.score ?? -1) >= 0);
-  const subject = isAllowed && missing.length === 0 && subjectNamed(cluster, resource);
+  const subject = isAllowed && missing.length === 0 && state !== 'multi-active' && subjectNamed(cluster, resource);
   const placement = subject ? placementOf(subject, node) : [];
   return placement.length > 0 ? { ...explanation, placement } : explanation;
 }
