@@ -68,7 +68,9 @@ class Call extends Shop {
     const program = new Program(site, site.dc as Machine);
     const ask = async (): Promise<Explanation> => {
       const client = await program.cib();
-      const context = { ...program.daemons, env: {}, cib: async () => client } as unknown as Parameters<typeof answerWhy>[0];
+      const context = { ...program.daemons, env: {}, cib: async () => client } as unknown as Parameters<
+        typeof answerWhy
+      >[0];
       const cluster = schedule(await queryCib(client), { now, explain: true });
       return answerWhy(context, cluster, { resource: 'shop', secret: SECRET_NAMES });
     };
