@@ -26,6 +26,8 @@ export interface Colocation {
   readonly score: number;
   /** The dependent's preferences and failures count for the primary. */
   readonly influence: boolean;
+  /** They do not even count while the primary is stopped. */
+  isOneWay?: true;
   readonly explicit: boolean;
 }
 

@@ -10,6 +10,7 @@ import { reverseLocations } from './add.js';
 import { unpackColocation } from './colocation.js';
 import { unpackLocation } from './location.js';
 import { unpackOrder } from './order.js';
+import { silenceReaders } from './readers.js';
 import { unpackTicketConstraint } from './ticket.js';
 
 const UNPACK: Readonly<Record<string, (cluster: Cluster, constraint: Element) => void>> = {
@@ -35,4 +36,5 @@ export function unpackConstraints(cluster: Cluster): void {
     attributeFindings(cluster, first, constraint.id);
   }
   reverseLocations(cluster);
+  if (constraints) silenceReaders(cluster, constraints);
 }

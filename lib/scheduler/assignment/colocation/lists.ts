@@ -69,6 +69,7 @@ export function colocationsOf(resource: Resource): readonly Colocation[] {
 
 /** Whether a dependent influences the placement of the primary, or of the given instance of it. */
 export function influences(colocation: Colocation, resource: Resource = colocation.primary): boolean {
+  if (colocation.isOneWay) return false;
   // A bundle's connection must not move its active container.
   if (colocation.dependent.remoteNestingAllowed && !resource.failed && resource.activeNodes.length === 1) return false;
   return colocation.influence || (resource.activeNodes.length === 0 && !isUnderway(resource));
