@@ -32,6 +32,16 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations: { summary: "{{ $labels.resource }} has failed and is not recovered" }
+      - alert: ClusterDatabaseUnwritable
+        expr: metronome_database_writable == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations: { summary: "{{ $labels.resource }} has no primary, or its commits wait" }
+      - alert: ClusterArchiveFailing
+        expr: metronome_replica_archive_failing == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations: { summary: "{{ $labels.node }} fails to archive the WAL of {{ $labels.resource }}" }
       - alert: ClusterResourceFailCount
         expr: metronome_resource_failures > 0
         labels: { severity: warning }

@@ -57,6 +57,7 @@ export const CODES = {
   'resource-multi-active': ['takeover', 'error'],
   'resource-failed': ['takeover', 'warning'],
   'resource-down': ['takeover', 'warning'],
+  'database-unwritable': ['takeover', 'error'],
   'replica-ready': ['takeover', 'ok'],
   'replica-not-ready': ['takeover', 'warning'],
   'replica-warning': ['takeover', 'warning'],

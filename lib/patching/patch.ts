@@ -15,7 +15,7 @@ import { ClusterAccess } from './cluster.js';
 import { checkHost, runsInLab } from './host.js';
 import { JOB_DIRECTORY } from './jobs.js';
 import { addressOf, exemption, obstacle, onlineMembers } from './nodes.js';
-import { planOrder, planText, slotWarnings } from './plan.js';
+import { planOrder, planText, switchoverWarnings } from './plan.js';
 import { digestOf, newRecord, type Patch, type PatchRecord, readRecord, resumed } from './record.js';
 import { commitProblem } from './replicas/commits.js';
 import { checkReplicas } from './replicas/probe.js';
@@ -142,7 +142,7 @@ async function prepare(
   for (const name of record.pending) refuse(name, commitProblem(cluster, name, ready));
   const turns = planOrder(cluster, record.pending, ownNode);
   for (const turn of turns) refuse(turn.node, turn.obstacle);
-  for (const line of [steps, ...planText(turns), ...slotWarnings(cluster, record.pending)]) note(line);
+  for (const line of [steps, ...planText(turns), ...switchoverWarnings(cluster, record.pending)]) note(line);
   return { ...record, pending: turns.map(({ node }) => node) };
 }
 

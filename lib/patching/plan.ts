@@ -5,7 +5,7 @@ import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import { blockageOf } from '../prediction/engine/effects.js';
 import { baseline, type Prediction, predict } from '../prediction/engine/predict.js';
 import { infrastructureOf } from '../prediction/infrastructure.js';
-import { lostSlotsText, replicationsOf } from '../services/replicas.js';
+import { lostSlotsText, replicationsOf, targetWarningText } from '../services/replicas.js';
 import { blockedCommits } from './replicas/commits.js';
 import { baselineOf, outages, servicesOf, servingOf } from './services.js';
 
@@ -124,10 +124,14 @@ export function planText(turns: readonly PlannedTurn[]): string[] {
   ]);
 }
 
-export const slotWarnings = (cluster: Cluster, nodes: readonly string[]): string[] =>
-  replicationsOf(cluster.resources).flatMap(({ id, primary, logicalSlots }) =>
-    logicalSlots && nodes.includes(primary) ? `Warning: the switchover of ${id} ${lostSlotsText(logicalSlots)}` : [],
-  );
+export const switchoverWarnings = (cluster: Cluster, nodes: readonly string[]): string[] =>
+  replicationsOf(cluster.resources).flatMap(({ id, primary, logicalSlots, warnings }) => {
+    const texts = [
+      ...(logicalSlots ? [`the switchover of ${id} ${lostSlotsText(logicalSlots)}`] : []),
+      ...[...warnings].map(([node, warning]) => targetWarningText(id, node, warning)),
+    ];
+    return nodes.includes(primary) ? texts.map((text) => `Warning: ${text}`) : [];
+  });
 
 function interruptionText({ service, isPromotion, from, to }: Interruption): string {
   const source = from.join(', ');

@@ -18,13 +18,14 @@ const is = (rest: string): Predicate => [`is ${rest}`, `are ${rest}`];
 const has = (rest: string): Predicate => [`has ${rest}`, `have ${rest}`];
 const does = (verb: string, rest: string): Predicate => [`${verb}s ${rest}`, `${verb} ${rest}`];
 
-const outageStatements = ({ down, unpromoted, twice }: Consequence): Statement[] => [
+const outageStatements = ({ down, unpromoted, unwritable = [], twice }: Consequence): Statement[] => [
   ...twice.map(({ resource, nodes }): Statement => {
     const text = `would run twice, on ${nodes.join(' and ')}`;
     return [resource, [text, text]];
   }),
   ...down.map((resource): Statement => [resource, is('not recovered')]),
   ...unpromoted.map((resource): Statement => [resource, has('no promoted instance')]),
+  ...unwritable.map((resource): Statement => [resource, has('no primary that can commit')]),
 ];
 
 type Changes = Effects & Pick<Consequence, 'fenced'>;

@@ -17,6 +17,7 @@ import { orderingCycles } from '../scheduler/orderings/cycles.js';
 import { constraintOf } from '../services/explain/rule.js';
 import { unmonitoredAmong } from '../services/unmonitored.js';
 import type { ActionTimes } from '../simulation/execute.js';
+import { agentVerdicts } from './databases.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';
 import { blockageOf, doubleRunCause, type Effects, effectsOf } from './engine/effects.js';
 import { failPermanently, isConfinedTo, Shortcuts } from './engine/parts.js';
@@ -33,6 +34,8 @@ export interface Consequence extends Effects {
     | { readonly kind: 'resource'; readonly resource: string; readonly node: string };
   /** The resources in `down` that location constraints allow on one node only. */
   readonly pinned: readonly string[];
+  /** Databases for which the scheduler finds a primary, but whose agent would have none that commits. */
+  readonly unwritable?: readonly string[];
   /** Nodes that would be fenced. */
   readonly fenced: readonly string[];
   /** Nodes that would have to be fenced, and cannot be. */
@@ -96,6 +99,7 @@ export function* audit(start: Prediction, options: AuditOptions): IterableIterat
   const { failing, isolated, primitives } = subjectsOf(start, options);
   const shortcuts = isPlain ? undefined : Shortcuts.of(start);
   const isolations: Consequence[] = [];
+  const withVerdicts = agentVerdicts(start.cluster);
   // A variable in the generator would keep each prediction, with its scheduler results, in memory during the next.
   const failNode = (node: Node): Consequence => {
     const isIsolated = isolated.includes(node);
@@ -105,14 +109,14 @@ export function* audit(start: Prediction, options: AuditOptions): IterableIterat
     return nodeFailureOf(loss, node, timing);
   };
   for (const node of failing) {
-    yield failNode(node);
+    yield withVerdicts(failNode(node));
     releaseGarbage();
   }
-  yield* isolations;
+  yield* isolations.map(withVerdicts);
   const fail = (primitive: Primitive): Prediction => shortcuts?.failure(primitive) ?? failPermanently(start, primitive);
   for (const primitive of primitives) {
     const failure = { kind: 'resource', resource: primitive.id, node: primitive.activeNodes[0]?.name ?? '' } as const;
-    const consequence = consequenceOf(failure, fail(primitive));
+    const consequence = withVerdicts(consequenceOf(failure, fail(primitive)));
     const bounds = toleratingMonitors(primitive).map(({ detectionMs }) => detectionMs / 1000);
     yield bounds.length > 0 ? { ...consequence, detection: Math.max(...bounds) } : consequence;
   }

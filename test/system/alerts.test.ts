@@ -54,6 +54,14 @@ const CASES: Record<string, Case> = {
     ...rises('resource_failed', { resource: 'db' }),
     ...critical(120, 'db has failed and is not recovered'),
   },
+  ClusterDatabaseUnwritable: {
+    ...falls('database_writable', { resource: 'db' }),
+    ...critical(60, 'db has no primary, or its commits wait'),
+  },
+  ClusterArchiveFailing: {
+    ...rises('replica_archive_failing', { resource: 'db', node: 'n2' }),
+    ...warning(300, 'n2 fails to archive the WAL of db'),
+  },
   ClusterResourceFailCount: {
     ...rises('resource_failures', { resource: 'db', node: 'n2' }),
     ...warning(0, 'db has a fail count on n2'),

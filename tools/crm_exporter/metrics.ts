@@ -1,8 +1,9 @@
 /** The cluster in Prometheus's text format. Labels hold only names and codes, never a parameter's value. */
 
 import { blocksOf } from '../../cib/cluster/blocks.js';
+import { databasePrimitives } from '../../cib/cluster/databases.js';
 import { failureIndex } from '../../cib/cluster/failcounts.js';
-import { withoutInstance } from '../../cib/cluster/find.js';
+import { recordedId, withoutInstance } from '../../cib/cluster/find.js';
 import { Execution, isFailureEntry } from '../../cib/cluster/history/operation.js';
 import { readEntry } from '../../cib/cluster/history/record.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
@@ -12,9 +13,11 @@ import type { Primitive } from '../../cib/cluster/model/resource.js';
 import { roleName } from '../../cib/cluster/model/role.js';
 import { operationTimeoutMs } from '../../cib/cluster/operations/timeout.js';
 import { operationsOn } from '../../cib/cluster/placement/instances.js';
+import { parseLag } from '../../cib/cluster/replica-attributes.js';
 import { failedRollbacksIn } from '../../cib/document/trial.js';
 import type { FencingAction } from '../../lib/clients/fencer/fencer.js';
 import type { HealthFinding } from '../../lib/health/codes.js';
+import { publishedOn, writeProblems } from '../../lib/services/replicas.js';
 import { displayRole } from '../../lib/status/primitive.js';
 import type { ClusterReading } from './reader.js';
 
@@ -31,6 +34,9 @@ const HELP = {
   resource_failures: 'Fail count of a resource on a node; 1000000 stands for INFINITY.',
   operation_duration_seconds: 'Duration of the recorded run of an operation.',
   operation_timeout_seconds: 'Configured timeout of that operation.',
+  database_writable: 'Whether a PostgreSQL database that should have a primary has one that commits.',
+  replica_lag_bytes: 'Upper bound of the WAL that a PostgreSQL standby has not replayed.',
+  replica_archive_failing: 'Whether a node fails to archive the WAL of a PostgreSQL database.',
   fencing_actions: 'Actions in the fencing history.',
   blocks: 'Actions that a safeguard of the cluster is blocking.',
   rollback_deadline_timestamp_seconds: 'When an unconfirmed commit will be rolled back.',
@@ -86,6 +92,7 @@ export function metricsText(
   metrics.add('quorate', {}, isQuorate);
   addNodes(metrics, cluster);
   for (const primitive of primitivesOf(cluster)) addResource(metrics, primitive);
+  if (isQuorate) addDatabases(metrics, cluster);
   for (const { kind, resource = '' } of blocksOf(cluster)) metrics.add('blocks', { kind, resource }, 1);
   if (trial) metrics.add('rollback_deadline_timestamp_seconds', {}, trial.deadline / 1000);
   metrics.add('rollbacks_failed', {}, failedRollbacksIn(cluster.cib).length);
@@ -102,6 +109,17 @@ function addNodes(metrics: Metrics, cluster: Cluster): void {
     for (const [resource, { failCount }] of failureIndex(cluster, each).stripped)
       metrics.add('resource_failures', { resource, node }, failCount);
   }
+}
+
+function addDatabases(metrics: Metrics, { resources, nodes }: Cluster): void {
+  for (const [resource, problem] of writeProblems(resources)) metrics.add('database_writable', { resource }, !problem);
+  for (const resource of new Set(databasePrimitives(resources).map(recordedId)))
+    for (const node of nodes.filter(({ online }) => online)) {
+      const labels = { resource, node: node.name };
+      const lag = parseLag(publishedOn(node, resource, 'lag') ?? '');
+      if (lag !== undefined) metrics.add('replica_lag_bytes', labels, lag);
+      metrics.add('replica_archive_failing', labels, publishedOn(node, resource, 'archive') === 'failing');
+    }
 }
 
 function addResource(metrics: Metrics, primitive: Primitive): void {

@@ -1,5 +1,6 @@
 /** Whether a load balancer may send clients of a resource to this node. */
 
+import { isDatabase } from '../../cib/cluster/databases.js';
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { Execution, Exit, effectiveExit, roleAfter } from '../../cib/cluster/history/operation.js';
 import { callOf } from '../../cib/cluster/history/order.js';
@@ -16,6 +17,7 @@ import {
   isPendingRoleChange,
   isReachable,
 } from '../../cib/cluster/placement/instances.js';
+import { servesReaders } from '../../lib/services/replicas.js';
 import type { ClusterReading } from './reader.js';
 
 export type CheckedRole = 'started' | 'promoted' | 'unpromoted';
@@ -84,6 +86,7 @@ function primitiveParts(resource: Resource, node: Node, role: CheckedRole): Part
   const clone = cloneOf(resource);
   if (!instance || (role === 'promoted' && !instance.isPromoted)) return undefined;
   if (role === 'unpromoted' && (instance.isPromoted || !clone?.promotable)) return undefined;
+  if (!instance.isPromoted && isDatabase(instance.primitive) && !servesReaders(instance)) return undefined;
   const isExclusive = !clone || resource.unique || (role === 'promoted' && clone.promotedMax === 1);
   return [{ id: historyIdOn(resource, node), node: node.name, role, isExclusive }];
 }

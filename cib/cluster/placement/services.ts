@@ -65,7 +65,11 @@ export interface Outages {
   readonly unpromoted: readonly string[];
 }
 
-export const outagesIn = ({ down, unpromoted }: Outages): string[] => [...down, ...unpromoted];
+export const outagesIn = ({
+  down,
+  unpromoted,
+  unwritable = [],
+}: Outages & { readonly unwritable?: readonly string[] }): string[] => [...down, ...unpromoted, ...unwritable];
 
 /** The primitives that do not reach the role which `target-role` and tickets allow them. */
 export function outagesOf(cluster: Cluster, placement: Placement): Outages {

@@ -37,7 +37,12 @@ export function* checkFailover(surveyed: Survey): Iterable<HealthFinding> {
     const isUnfenceable = consequence.unfenced.includes(node) && !canFence(fencingPlan(survey, node));
     // The quorum and fencing checks already report these cases.
     if (losesQuorum || isUnfenceable) continue;
-    const outages = outagesIn(consequence);
+    const { unwritable = [], ...scheduled } = consequence;
+    for (const resource of unwritable) {
+      const text = `if this node fails, ${resource} has no primary that can commit: too few usable standbys remain`;
+      yield finding('no-failover', text, { node, resource, inspect: crm('describe', resource) });
+    }
+    const outages = outagesIn(scheduled);
     if (consequence.losesQuorum && !membership && cluster.options.noQuorumPolicy !== 'ignore')
       yield* outages.map((resource) => lostWithQuorum(survey, node, resource));
     else if (outages.length > 0) yield* explainOutages(survey, node, outages, obstacles);

@@ -45,6 +45,10 @@ export const AUDIT = command({
         'Clones that would have fewer instances',
       ),
       unpromoted: { ...RESOURCES, about: 'Resources that would have no promoted instance' },
+      unwritable: maybe({
+        ...RESOURCES,
+        about: 'Databases that, by their agent, would have no primary that can commit',
+      }),
       promoted: { ...RELOCATIONS, about: 'Resources whose promoted instances would be on other nodes' },
       moved: RELOCATIONS,
       restarted: list('resource', object({ resource: text(), nodes: list('node', text()) })),

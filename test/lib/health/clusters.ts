@@ -531,6 +531,12 @@ export const BROKEN: Broken = {
     { ...REPLICA, transient: { n1: { 'web-state': 'primary' }, n2: { 'web-warning': 'the archive lacks 05' } } },
     'replica-warning',
   ],
+  'a database without a primary': [
+    { ...REPLICA, resources: `<clone id="webs">${meta('webs', { promotable: 'true' })}${REPLICA.resources}</clone>` },
+    'database-unwritable',
+    'replica-not-ready',
+    'resource-down',
+  ],
   'a primary with logical slots': [
     { ...REPLICA, transient: { n1: { 'web-state': 'primary', 'web-logical-slots': 'audit' } } },
     'replica-slots-lost',

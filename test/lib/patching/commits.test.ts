@@ -6,7 +6,7 @@ import { type Impact, predict } from '../../../lib/editing/impact.js';
 import { setTransient } from '../../../lib/editing/operations.js';
 import { objectionToInterruptions } from '../../../lib/editing/plan/safeguards.js';
 import { advance } from '../../../lib/patching/machine.js';
-import { planOrder, planText, slotWarnings } from '../../../lib/patching/plan.js';
+import { planOrder, planText, switchoverWarnings } from '../../../lib/patching/plan.js';
 import { NOT_PROBED } from '../../../lib/patching/replicas/readiness.js';
 import { Consent } from '../../../shell/change/consent.js';
 import { primitive } from '../../harness/cib.js';
@@ -80,8 +80,8 @@ t.test('the plan of a switchover names the logical slots', async (t) => {
   const world = worldOf('ready', { 'db-logical-slots': 'audit, search' });
   t.match(await noticesOfStandby(world, 'a'), 'db loses the logical replication slots audit, search');
   t.equal(await noticesOfStandby(world, 'b'), '');
-  t.match(slotWarnings(world.cluster, NODES), [/audit, search$/]);
-  t.same(slotWarnings(world.cluster, ['b']), []);
+  t.match(switchoverWarnings(world.cluster, NODES), [/audit, search$/]);
+  t.same(switchoverWarnings(world.cluster, ['b']), []);
 });
 
 function impactOfRequest(world: World, node: string, name: string) {
