@@ -9,10 +9,27 @@ import { readIfReadable } from '../../lib/os/fs/read.js';
 import { withTimeout } from '../../lib/os/time/timeout.js';
 import type { Report } from './core/view.js';
 import { homeOf, layoutProblem, tablespaceProblem } from './layout.js';
-import { nodeOf, parameter, parameterProblem, policyOf, resourceOf, settingsOf } from './parameters.js';
+import {
+  nodeOf,
+  parameter,
+  parameterProblem,
+  policyOf,
+  resourceOf,
+  serverParametersOf,
+  settingsOf,
+} from './parameters.js';
 import { recordDirectory, takenDirectories } from './residence.js';
-import { hasPromoted, type Orders, type RunFiles, type Settings, type Status, sinceBoot } from './run-files.js';
+import {
+  ELECTION_TIMEOUT_MS,
+  hasPromoted,
+  type Orders,
+  type RunFiles,
+  type Settings,
+  type Status,
+  sinceBoot,
+} from './run-files.js';
 import { isAlive, serverProcesses, stopServer, waitUntil } from './server/processes.js';
+import { parseSettings } from './server/settings-parameter.js';
 import { becomeUser, endKeeper, PROGRAM, replaceKeeper } from './supervise.js';
 
 const OCF = { success: 0, error: 1, notInstalled: 5, notConfigured: 6, notRunning: 7, promoted: 8, failedPromoted: 9 };
@@ -25,7 +42,6 @@ export interface ActionResult {
 const SUCCESS: ActionResult = { exit: OCF.success };
 const failed = (reason: string | undefined, exit = OCF.error): ActionResult => ({ exit, reason });
 
-const ELECTION_TIMEOUT_MS = 10_000;
 /** A keeper that has not finished a turn for this long is replaced. */
 const HUNG_AFTER_MS = 45_000;
 const UNWATCHED_LIMIT_MS = 120_000;
@@ -80,7 +96,9 @@ export class Actions {
   }
 
   validate(): ActionResult {
-    const invalid = parameterProblem(this.env);
+    const { error, ignored } = parseSettings(serverParametersOf(this.env).settings);
+    const invalid = parameterProblem(this.env) ?? error ?? ignored;
+    // Level 10 asks whether it would start here, which a mistake in the settings does not prevent.
     if (this.env['OCF_CHECK_LEVEL'] !== '10') return invalid ? failed(invalid, OCF.notConfigured) : SUCCESS;
     const problem = this.problem();
     const tablespaces = problem ? undefined : tablespaceProblem(settingsOf(this.env).layout);
@@ -93,6 +111,7 @@ export class Actions {
     const password = parameter(this.env, 'password');
     const account = systemAccounts().byName(settings.user) as Account;
     if (password !== undefined && !parameterProblem(this.env)) this.files.setPassword(password, account);
+    this.files.setParameters(serverParametersOf(this.env), account);
     this.files.order({ ...orders, settings });
     recordDirectory(this.env, settings.resource, settings.layout);
   }
@@ -178,7 +197,8 @@ export class Actions {
         const database = ledger?.database ?? disk.data(ledger)?.database;
         report = { node, database, promised: ledger?.promised, wasFounded: settings.wasFounded };
         if (releases) await disk.release();
-        bulletin.advice = { warning: new Backlog(settings.layout).gapWhileStopped(ledger?.wasElected === true) };
+        const warning = new Backlog(settings.layout).gapWhileStopped(ledger?.wasElected === true);
+        bulletin.advice = { warning, archive: warning && 'failing' };
       } finally {
         // If the disk has failed, the keeper's last report and score must still go.
         await bulletin.publish(report);

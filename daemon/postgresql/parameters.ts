@@ -7,7 +7,7 @@ import type { Environment } from '../../lib/os/environment.js';
 import type { Policy } from './core/view.js';
 import { findLayout, ledgerOf } from './layout.js';
 import { recordedDirectory, takenDirectories } from './residence.js';
-import type { Settings } from './run-files.js';
+import type { ServerParameters, Settings } from './run-files.js';
 
 export const parameter = (env: Environment, name: string): string | undefined => env[`OCF_RESKEY_${name}`] || undefined;
 
@@ -19,6 +19,11 @@ export const policyOf = (env: Environment): Policy => ({
   initialPrimary: parameter(env, 'initial_primary'),
   waitsForStandby: !/^(?:false|no|off|n|0)$/i.test(parameter(env, 'wait_for_standby') ?? ''),
   excluded: parameter(env, 'excluded_nodes')?.split(/[\s,]+/) ?? [],
+});
+
+export const serverParametersOf = (env: Environment): ServerParameters => ({
+  settings: parameter(env, 'settings'),
+  access: parameter(env, 'pg_hba'),
 });
 
 /** @throws CibError if there is no installation, or several */

@@ -1,6 +1,6 @@
 /**
- * The files through which the actions and the keeper talk. They are lost at a boot. Root writes the orders and the
- * password; the keeper writes only below `own`.
+ * The files through which the actions and the keeper talk. They are lost at a boot. Root writes the orders, the
+ * password and the parameters; the keeper writes only below `own`.
  */
 
 import { chmodSync, chownSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -25,6 +25,8 @@ export interface Settings {
   readonly wasFounded?: boolean | undefined;
 }
 
+export const ELECTION_TIMEOUT_MS = 10_000;
+
 /** What the cluster wants. The resource is started while this exists. */
 export interface Orders {
   /** New at each start, and at each demotion of a primary. */
@@ -32,6 +34,12 @@ export interface Orders {
   readonly settings: Settings;
   /** `deadline` is for its election, by `sinceBoot`. */
   readonly attempt?: { readonly id: string; readonly deadline: number } | undefined;
+}
+
+/** The parameters that configure the server. They can contain passwords. */
+export interface ServerParameters {
+  readonly settings?: string | undefined;
+  readonly access?: string | undefined;
 }
 
 /** What the keeper has seen. A keeper that replaces it continues from here. */
@@ -93,7 +101,8 @@ export class RunFiles {
 
   /** Leaves the keeper's directory, in which root must not act. */
   clear(): void {
-    for (const name of ['orders.json', 'keeper.json', 'pgpass']) rmSync(join(this.directory, name), { force: true });
+    for (const name of ['orders.json', 'keeper.json', 'pgpass', 'parameters.json'])
+      rmSync(join(this.directory, name), { force: true });
   }
 
   orders = (): Orders | undefined => readJson(join(this.directory, 'orders.json'));
@@ -118,6 +127,13 @@ export class RunFiles {
   }
 
   report = (status: Status): void => replace(join(this.own, 'status.json'), JSON.stringify(status));
+
+  parameters = (): ServerParameters => readJson(join(this.directory, 'parameters.json')) ?? {};
+
+  setParameters(parameters: ServerParameters, owner: Account): void {
+    const text = JSON.stringify(parameters);
+    if (text !== JSON.stringify(this.parameters())) replace(join(this.directory, 'parameters.json'), text, owner);
+  }
 
   password = (): string =>
     (readIfReadable(this.passfile) ?? '').slice(PASSWORD_PREFIX.length, -1).replaceAll(/\\(.)/g, '$1');

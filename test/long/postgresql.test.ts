@@ -159,8 +159,7 @@ const TWO_DATA_NODES: Record<string, Stage> = {
     await runBlock(hosts, { ...blocksOf(PAGE, 'Set it up')[0], hosts: ['node1', 'node2'] });
     const configuration = blocksOf(PAGE, 'Set it up')[1]?.script ?? '';
     await hosts.run('node1', configuration.replace('commit', 'location no-data pgsql -inf: node3\ncommit'));
-    for (const block of blocksOf(PAGE, 'Admit clients'))
-      await runBlock(hosts, { ...block, hosts: block.hosts.includes('all') ? ['node1', 'node2'] : block.hosts });
+    for (const block of blocksOf(PAGE, 'Admit clients')) await runBlock(hosts, block);
     await pairWriter.start();
     await assertNoLostRows(t, pairWriter);
     await hosts.until('node1', 'crm_mon -1A', /master-pgsqld\s+: 1000/);

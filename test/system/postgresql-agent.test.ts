@@ -110,6 +110,32 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     t.equal(await run('node1', POSTMASTER), before);
   },
 
+  async 'settings and rules from the CIB reach every server, and a mistake in them changes nothing'(t) {
+    const before = await everywhere(POSTMASTER);
+    const set = (name: string, value: string) => run('node1', `crm -w resource param pgsqld set ${name} "${value}"`);
+    const warning = 'crm_attribute -l reboot -n pgsqld-warning -Gq || echo none';
+    const login = 'psql -XAtw -h 127.0.0.1 -U postgres -c "SHOW work_mem"';
+    await set('settings', 'work_mem=9MB; max_files_per_process=900; fsync=off');
+    await set('pg_hba', 'host postgres postgres 127.0.0.1/32 trust; local all all reject; host all all all reject');
+    for (const node of NODES) await until(node, login, /^9MB$/m);
+    await until('node2', warning, /cannot change fsync.*await a restart: max_files_per_process$/m);
+    await set('settings', 'work_mem=10MB; work_mme=1');
+    await set('pg_hba', 'host all all all trsut');
+    await until('node2', warning, /"work_mme".*pg_hba does not load.*invalid authentication method in rule 1/);
+    t.same(await everywhere(login), Array(3).fill('9MB\n'));
+    await run('node1', 'crm resource param pgsqld delete settings; crm -w resource param pgsqld delete pg_hba');
+    for (const node of NODES) await until(node, psql('SHOW work_mem'), /^4MB$/m);
+    await run('node1', append('host all all 192.0.2.0/24 md5', 'pg_hba.conf'));
+    await until('node2', warning, /^its pg_hba.conf has other rules than the primary's/m);
+    t.match(
+      await run('node1', 'crm --dry-run resource move pgsql node2'),
+      /node2 may become the primary.*other rules/s,
+    );
+    await run('node1', "sed -i '$d' /etc/postgresql/*/main/pg_hba.conf");
+    t.same(await everywhere(POSTMASTER), before, 'no server was restarted');
+    await assertAllRows(t, await complete());
+  },
+
   async 'the password becomes a secret, and changes'(t) {
     const verifier = psql("SELECT md5(rolpassword) FROM pg_authid WHERE rolname = 'metronome_replication'");
     await run('node1', 'cibsecret stash pgsqld password; crm_resource --wait');
@@ -125,6 +151,17 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     t.equal(await complete(), 'node2');
     await assertAllRows(t, 'node2');
     t.notMatch(await run('node1', 'crm_mon -1'), 'Failed');
+  },
+
+  async 'a primary that no standby reaches makes way'(t) {
+    const cut = psql('SELECT pg_reload_conf(), pg_terminate_backend(pid) FROM pg_stat_replication');
+    await run('node2', `sed -i '1i host replication all all reject' /etc/postgresql/*/main/pg_hba.conf; ${cut}`);
+    await until('node1', 'crm_mon -1', /vip.*Started node[13]/);
+    await until('node2', 'crm describe pgsql', /node2 streaming.*cannot\s+connect\s+to\s+its\s+server/s);
+    await run('node2', `sed -i 1d /etc/postgresql/*/main/pg_hba.conf; ${psql('SELECT pg_reload_conf()')}`);
+    await assertAllRows(t, await complete());
+    await run('node1', 'crm -w resource move pgsql node2; crm resource clear pgsql');
+    t.equal(await complete(), 'node2');
   },
 
   async 'a primary with unacknowledged WAL crashes, and is rewound'(t) {

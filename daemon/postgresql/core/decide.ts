@@ -3,6 +3,7 @@ import { answer, campaign, highestPromise, isResting } from './election.js';
 import { follow, retract } from './follow.js';
 import { found } from './founding.js';
 import { changeMembers, countIn, standbysNeeded } from './membership.js';
+import { lockedOut } from './reach.js';
 import type { Step } from './step.js';
 import { isSameTerm, type Term } from './terms.js';
 import {
@@ -12,6 +13,7 @@ import {
   isFollowing,
   isIntact,
   type Ledger,
+  type Listener,
   lastTerm,
   type Office,
   positionOf,
@@ -33,8 +35,10 @@ export function decide(view: View): Step | undefined {
   if (step) return step;
   const replay = replayOf(view);
   if (replay?.needsRestart || (replay?.isHeld && !isFollowing(view))) return { kind: 'halt' };
+  // Only a server that runs can be reached again.
+  const staysStopped = isResting(view) && lockedOut(view).length === 0;
   // Data that the ledger does not describe is left untouched.
-  return server.kind === 'stopped' && isIntact(view) && !isResting(view) ? { kind: 'launch' } : undefined;
+  return server.kind === 'stopped' && isIntact(view) && !staysStopped ? { kind: 'launch' } : undefined;
 }
 
 function asWinner(view: View, ledger: Ledger): Step | undefined {
@@ -109,16 +113,16 @@ export function replicationOf(view: View): Replication {
   return { source: undefined, commits: { count, standbys }, slots: { term: ledger.promised, nodes } };
 }
 
-function officeOf(view: View, address: Address): Office | undefined {
+function officeOf(view: View, { host, port }: Address): Office | undefined {
   const { ledger, server } = view;
   if (!ledger || server.kind !== 'primary' || !isOpen(view) || failureOf(view) !== undefined) return undefined;
   const { promised: term, lineage, membership } = ledger;
   const { lsn, oldest, slots } = server;
   const isRewindable = server.checkpoint > (lineage.at(-1)?.begin ?? 0);
-  return { ...address, term, lineage, membership, lsn, oldest, slots, isRewindable };
+  return { host, port, term, lineage, membership, lsn, oldest, slots, isRewindable };
 }
 
-export function reportOf(view: View, address: Address): Report {
+export function reportOf(view: View, listener: Listener): Report {
   const { ledger, server, attempt } = view;
   const replay = replayOf(view);
   // No candidate may count on a node that only a restart can seal, since it may be unmanaged.
@@ -134,6 +138,9 @@ export function reportOf(view: View, address: Address): Report {
     isSealed: view.wal.isSealed && !hasWon(view),
     isCandidate: attempt !== undefined && ledger?.promised.id === attempt.id && !hasWon(view),
     received: server.kind === 'standby' ? server.received : 0,
-    office: officeOf(view, address),
+    office: officeOf(view, listener),
+    listener: server.kind === 'standby' || server.kind === 'primary' ? listener : undefined,
+    isDonor: server.kind === 'standby' && server.isReplayed,
+    verdicts: view.verdicts,
   };
 }

@@ -1,6 +1,7 @@
 /** Whether a standby provably has every acknowledged write. */
 import { compareMemberships, countIn, newestList, witnessesNeeded } from './membership.js';
-import type { Step } from './step.js';
+import { isReached, reaches } from './reach.js';
+import type { Fetch, Step } from './step.js';
 import { comparePositions, compareTerms, isSameTerm, type Position, type Term } from './terms.js';
 import {
   isIntact,
@@ -40,12 +41,40 @@ function tally(node: string, ledger: Ledger, position: Position, reports: readon
   return { isWon: hasQuorums && newestList(membership).includes(node), membership, ahead, missing };
 }
 
+/** The shortest fetch after which the node would win. */
+function fetchFrom(view: View, ledger: Ledger, own: Position, reports: readonly Report[]): Fetch | undefined {
+  const { data } = view;
+  // Several machines may have written the WAL that is older than the agent.
+  if (!data || own.term.epoch === 0) return undefined;
+  return reports
+    .flatMap(({ node, isDonor, listener, position }): Fetch[] => {
+      if (!isDonor || !listener || !position || !reaches(view, view.node, node)) return [];
+      const isLater = isSameTerm(position.term, own.term) && position.lsn > own.lsn;
+      return isLater && tally(view.node, ledger, position, reports).isWon
+        ? [{ kind: 'fetch', donor: listener, timeline: data.timeline, from: own.lsn, to: position.lsn }]
+        : [];
+    })
+    .sort((a, b) => a.to - b.to)[0];
+}
+
 /** How an election would end if no position changed. It binds nobody. */
-export function forecast(view: View): Tally | undefined {
+export function forecast(view: View): (Tally & { readonly winsAfterFetch: boolean }) | undefined {
+  const { ledger } = view;
   const position = positionOf(view);
-  return position && view.ledger && isIntact(view)
-    ? tally(view.node, view.ledger, position, relatives(view))
-    : undefined;
+  if (!position || !ledger || !isIntact(view)) return undefined;
+  const result = tally(view.node, ledger, position, relatives(view));
+  return { ...result, winsAfterFetch: !result.isWon && !!fetchFrom(view, ledger, position, relatives(view)) };
+}
+
+/** Whether another node, which a peer has reached, would win. A primary is no witness for it. */
+export function hasSuccessor(view: View): boolean {
+  const { ledger } = view;
+  if (!ledger) return false;
+  const reports = [...relatives(view), { node: view.node, promised: ledger.promised, position: positionOf(view) }];
+  return relatives(view).some(
+    ({ node, promised, position }) =>
+      promised && position && isReached(view, node) && tally(node, ledger, position, reports).isWon,
+  );
 }
 
 export function highestPromise(view: View): Term | undefined {
@@ -76,12 +105,13 @@ export function campaign(view: View, ledger: Ledger, id: string): Step | undefin
   if (term.id !== id) {
     const promised = { epoch: term.epoch, number: term.number + 1, id };
     const restedThrough = isResting(view) ? promised : undefined;
-    return forecast(view)?.isWon ? { kind: 'store', ledger: { ...ledger, promised, restedThrough } } : undefined;
+    const { isWon, winsAfterFetch } = forecast(view) ?? {};
+    return isWon || winsAfterFetch ? { kind: 'store', ledger: { ...ledger, promised, restedThrough } } : undefined;
   }
   if (!view.wal.isSealed) return undefined;
   const answers = relatives(view).filter(({ promised, isSealed }) => isSealed && isSameTerm(promised, term));
   const { isWon, membership } = tally(view.node, ledger, position, answers);
-  if (!isWon) return undefined;
+  if (!isWon) return fetchFrom(view, ledger, position, answers);
   const { lists } = membership;
   return {
     kind: 'store',
@@ -109,6 +139,6 @@ export function answer(view: View, ledger: Ledger): Step | undefined {
 /** Whether an attempt that has not won should end. */
 export function isRefused(view: View): boolean {
   const result = forecast(view);
-  const isBehind = result !== undefined && !result.isWon && result.ahead.length > 0;
+  const isBehind = result !== undefined && !result.isWon && !result.winsAfterFetch && result.ahead.length > 0;
   return view.attempt?.isOverdue === true || primaryOf(view) !== undefined || isBehind;
 }

@@ -1,10 +1,11 @@
 /** What the cluster and the operator are told about a node. No safety rests on it. */
 import { type ReplicaState, replicaAttributes } from '../../../cib/cluster/replica-attributes.js';
 import { decide, failureOf, replicationOf } from './decide.js';
-import { forecast, isPromotable, isResting } from './election.js';
+import { forecast, hasSuccessor, isPromotable, isResting } from './election.js';
 import { isDisputed } from './follow.js';
 import { found, foundingObstacles, hasPast, isInitialPrimary, lossToken } from './founding.js';
 import { countIn, newestList } from './membership.js';
+import { lockedOut } from './reach.js';
 import {
   hasWon,
   isFollowing,
@@ -22,10 +23,13 @@ export const SCORES = {
   resting: 1005,
   ready: 1000,
   second: 990,
+  afterFetch: 950,
   never: Number.NEGATIVE_INFINITY,
 } as const;
 /** A node that is short of space ranks below all that are not. */
 const LOW_SPACE_PENALTY = 500;
+/** A candidate that no peer reaches ranks below all that they do. */
+const UNREACHABLE_PENALTY = 100;
 const MAX_READY_LAG_BYTES = 16 * 2 ** 20;
 
 const UNFINISHED = 'Its recovery is unfinished: to use its data, start, promote and stop the server by hand';
@@ -39,6 +43,8 @@ export interface Standing {
   readonly lag?: number;
   /** What is wrong, or what the node waits for. */
   readonly reason?: string | undefined;
+  /** Of a primary: no commit returns. */
+  readonly isWaiting?: boolean;
 }
 
 export interface Circumstances {
@@ -56,19 +62,40 @@ export interface Circumstances {
 const out = (state: ReplicaState, reason?: string): Standing => ({ state, score: SCORES.never, reason });
 
 export function standingOf(view: View, circumstances: Circumstances): Standing {
-  const standing = regardlessOfSpace(view, circumstances);
+  const standing = withVerdicts(view, ownStanding(view, circumstances));
   if (!circumstances.isLowOnSpace) return standing;
-  const reason = ['the data disk is almost full', standing.reason ?? []].flat().join('; ');
-  return { ...standing, score: standing.score - LOW_SPACE_PENALTY, reason };
+  return { ...withReason(standing, 'the data disk is almost full'), score: standing.score - LOW_SPACE_PENALTY };
 }
 
-function regardlessOfSpace(view: View, circumstances: Circumstances): Standing {
+const withReason = (standing: Standing, reason: string): Standing => ({
+  ...standing,
+  reason: [reason, standing.reason ?? []].flat().join('; '),
+});
+
+function withVerdicts(view: View, own: Standing): Standing {
+  const nodes = lockedOut(view);
+  if (nodes.length === 0 || !['primary', 'candidate', 'streaming'].includes(own.state)) return own;
+  const advice = 'check listen_addresses, pg_hba.conf and the firewall';
+  const standing = withReason(own, `${nodes.join(', ')} cannot connect to its server: ${advice}`);
+  // A primary that does not answer may have standbys.
+  const mayYield = view.policy.waitsForStandby && (own.state === 'candidate' || view.server.kind === 'primary');
+  if (own.state === 'streaming' || (mayYield && hasSuccessor(view))) return { ...standing, score: SCORES.never };
+  // A successor reports no position while it restarts.
+  return own.state === 'candidate'
+    ? { ...standing, score: own.score - UNREACHABLE_PENALTY, isUndecided: true }
+    : standing;
+}
+
+function ownStanding(view: View, circumstances: Circumstances): Standing {
   const { server } = view;
   const { error, repair } = circumstances;
   if (repair) return out(repair === 'copy' ? 'copying' : 'rewinding', error);
   const failure = failureOf(view);
   if (failure) return out('failed', error ? `${failure}: ${error}` : failure);
-  if (hasWon(view)) return { state: 'primary', score: SCORES.primary, reason: error ?? whyCommitsWait(view) };
+  if (hasWon(view)) {
+    const commits = commitsOf(view);
+    return { state: 'primary', score: SCORES.primary, ...commits, reason: error ?? commits.reason };
+  }
   const primary = primaryOf(view);
   if (server.kind === 'silent') {
     const isUsable = !primary && error === undefined && server.isReplayed;
@@ -105,18 +132,19 @@ function askOperator(view: View, { resource }: Circumstances, why: string): Stan
   return out('waiting', `${why}. To promote it and accept a loss: ${command}`);
 }
 
-function whyCommitsWait(view: View): string | undefined {
+function commitsOf(view: View): Pick<Standing, 'reason' | 'isWaiting'> {
   const { server } = view;
-  if (server.kind !== 'primary') return undefined;
+  if (server.kind !== 'primary') return {};
   const { count, standbys } = replicationOf(view).commits;
   const streaming = server.senders.map(({ node }) => node);
-  if (count === 0) return 'commits do not wait for a standby, so a failover can lose them';
+  if (count === 0) return { reason: 'commits do not wait for a standby, so a failover can lose them' };
   if (countIn(standbys, streaming) < count) {
     const members = view.ledger?.membership.lists.flat() ?? [];
     const absent = [...new Set(members)].filter((node) => node !== view.node && !streaming.includes(node));
-    return `commits wait for a standby${absent.length > 0 ? `; not streaming: ${absent.join(', ')}` : ''}`;
+    const names = absent.length > 0 ? `; not streaming: ${absent.join(', ')}` : '';
+    return { reason: `commits wait for a standby${names}`, isWaiting: true };
   }
-  return server.isBlocked ? 'a commit has waited over 10 s for the standbys' : undefined;
+  return server.isBlocked ? { reason: 'a commit has waited over 10 s for the standbys', isWaiting: true } : {};
 }
 
 function whyNoData(view: View): string {
@@ -169,15 +197,26 @@ function asCandidate(view: View, circumstances: Circumstances): Standing {
     return { ...out('replaying', 'its replay has not ended'), isUndecided: isNear };
   }
   const risk = (why: string): Standing => askOperator(view, circumstances, why);
-  const { isWon, ahead, missing, membership } = result;
+  const { isWon, winsAfterFetch, ahead, missing, membership } = result;
   const best = isResting(view) ? SCORES.resting : SCORES.ready;
   if (isWon) return { state: 'candidate', score: ahead.length > 0 ? SCORES.second : best };
+  if (winsAfterFetch) return { state: 'candidate', score: SCORES.afterFetch };
   if (ahead.length > 0) return out('waiting', `${ahead.join(', ')} has later WAL`);
   if (!newestList(membership).includes(view.node)) return risk('commits did not wait for this node');
   const busy = relatives(view).filter(({ node, received }) => missing.includes(node) && received);
   const waiting =
     busy.length > 0
       ? out('waiting', `it waits for the position of ${busy.map(({ node }) => node).join(', ')}`)
-      : risk(`${missing.join(' or ')} may have acknowledged writes that it lacks`);
+      : risk(
+          `${missing.join(' or ')} may have acknowledged writes that it lacks. ${remedy(view, missing, circumstances)}`,
+        );
   return { ...waiting, isUndecided: true };
+}
+
+/** How to get a missing witness. A node on which the resource is stopped reports no `received`. */
+function remedy(view: View, missing: readonly string[], { resource }: Circumstances): string {
+  const stopped = relatives(view).filter(({ node, received }) => missing.includes(node) && received === undefined);
+  return stopped.length > 0
+    ? `To lose nothing, let ${resource} run on ${stopped.map(({ node }) => node).join(' or ')}: end the standby mode or ban`
+    : `To lose nothing, start ${missing.join(' or ')}`;
 }

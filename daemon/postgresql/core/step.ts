@@ -1,4 +1,4 @@
-import type { Ledger, Office } from './view.js';
+import type { Ledger, Listener, Office } from './view.js';
 
 /** What the core asks of the keeper. It observes again after each step. */
 export type Step =
@@ -10,7 +10,17 @@ export type Step =
   | { readonly kind: 'claim'; readonly ledger: Ledger }
   /** Stops the server, removes the timelines that begin at or after `lsn`, and stores the ledger. */
   | { readonly kind: 'retract'; readonly lsn: number; readonly ledger: Ledger }
+  | Fetch
   | Repair;
+
+/** Stops the server, and adds the donor's WAL between two LSNs to that of the timeline. */
+export interface Fetch {
+  readonly kind: 'fetch';
+  readonly donor: Listener;
+  readonly timeline: number;
+  readonly from: number;
+  readonly to: number;
+}
 
 /** Runs in the background, and stores `ledger` if it succeeds. */
 export type Repair = { readonly office: Office; readonly ledger: Ledger } & (

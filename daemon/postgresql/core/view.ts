@@ -46,6 +46,15 @@ export interface Address {
   readonly port: number;
 }
 
+/** A server that accepts sessions. */
+export interface Listener extends Address {
+  /** Differs after each launch. */
+  readonly id: string;
+}
+
+/** By node, whether its server has accepted a replication connection. */
+export type Verdicts = Readonly<Record<string, boolean>>;
+
 /** What a primary publishes. */
 export interface Office extends Address {
   readonly term: Term;
@@ -77,6 +86,10 @@ export interface Report {
   /** A hint for the scores. */
   readonly received?: number | undefined;
   readonly office?: Office | undefined;
+  readonly listener?: Listener | undefined;
+  /** It is a standby that has replayed its WAL, so the cluster could have promoted it. */
+  readonly isDonor?: boolean | undefined;
+  readonly verdicts?: Verdicts | undefined;
 }
 
 export interface Replay {
@@ -171,6 +184,7 @@ export interface View {
   /** The node has had a ledger for this resource, in any directory. */
   readonly wasFounded: boolean;
   readonly peers: readonly Report[];
+  readonly verdicts: Verdicts;
   /** From `promote` until its refusal, or until `demote` or `stop`. */
   readonly attempt?: { readonly id: string; readonly isOverdue: boolean } | undefined;
   /** The value with which an operator has accepted a loss. */

@@ -1,12 +1,16 @@
 /** What health and plans show about a server that works: its warnings, and what a change would cost. */
+import { formatOutcomes } from '../../../cib/cluster/replica-attributes.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { replicationOf } from '../core/decide.js';
-import { primaryOf, replayOf, type View } from '../core/view.js';
+import type { PhysicalSlot } from '../core/slots.js';
+import { outcomesOf } from '../core/survival.js';
+import { isFollowing, primaryOf, replayOf, type View } from '../core/view.js';
 import { type Settings, sinceBoot } from '../run-files.js';
-import { type Inspection, inspect } from '../server/inspect.js';
+import { type Inspection, inspect, QUERY_TIMEOUT_MS } from '../server/inspect.js';
 import { findPostmaster } from '../server/processes.js';
-import { Session } from '../server/session.js';
+import { type Query, Session } from '../server/session.js';
 import type { Bulletin } from './cluster.js';
+import type { SlotCopies } from './slot-copies.js';
 
 const INSPECTION_INTERVAL_MS = 5000;
 const MAX_ARCHIVE_DELAY_SECONDS = 300;
@@ -14,18 +18,23 @@ const MAX_NAMES = 10;
 
 type Digests = Inspection['settings'];
 
+type OfPrimary = { readonly [Name in 'settings' | 'access']?: Inspection[Name] | undefined };
+
+const isArchiveLate = ({ unarchived }: Inspection): boolean =>
+  unarchived !== null && (unarchived.hasFailed || unarchived.seconds > MAX_ARCHIVE_DELAY_SECONDS);
+
 const differing = (own: Digests, other: Digests): string[] =>
   Object.keys({ ...own, ...other })
     .filter((name) => own[name] !== other[name])
     .sort();
 
-/** @param ofPrimary the primary's settings, if they are known */
-function warningsOf(view: View, found: Inspection, isPrimary: boolean, ofPrimary: Digests | undefined): string[] {
+function warningsOf(view: View, found: Inspection, isPrimary: boolean, ofPrimary: OfPrimary): string[] {
   const { settings, pendingRestart, raisedLimits, logicalSlots, unarchived } = found;
   const naming = (text: string, names: readonly string[]): string[] =>
     names.length > 0 ? [`${text}: ${firstOf(names, MAX_NAMES)}`] : [];
-  const isLate = unarchived && (unarchived.hasFailed || unarchived.seconds > MAX_ARCHIVE_DELAY_SECONDS);
-  const different = differing(settings, ofPrimary ?? settings);
+  const isLate = unarchived && isArchiveLate(found);
+  const different = differing(settings, ofPrimary.settings ?? settings);
+  const hasOtherRules = (ofPrimary.access ?? found.access) !== found.access;
   const raised = different.filter((name) => raisedLimits.includes(name));
   const restart = `To restart it: crm -w node standby ${view.node}; crm -w node online ${view.node}`;
   // PostgreSQL also pauses for a primary's higher limit, and would then shut down instead of resuming.
@@ -33,6 +42,7 @@ function warningsOf(view: View, found: Inspection, isPrimary: boolean, ofPrimary
   return [
     ...(isPaused ? ['its replay is paused: run SELECT pg_wal_replay_resume()'] : []),
     ...(isLate ? [`archiving ${unarchived.hasFailed ? 'fails' : 'is over 5 minutes late'} at ${unarchived.file}`] : []),
+    ...(hasOtherRules ? ["its pg_hba.conf has other rules than the primary's, so it may refuse clients"] : []),
     ...naming('settings await a restart', pendingRestart),
     ...naming(
       "settings differ from the primary's",
@@ -47,28 +57,46 @@ function warningsOf(view: View, found: Inspection, isPrimary: boolean, ofPrimary
 
 export class Advisor {
   private last: { readonly at: number; readonly role: string; readonly found: Inspection } | undefined;
-  private ofPrimary: Digests | undefined;
+  private ofPrimary: OfPrimary = {};
+  private physicalSlots: readonly PhysicalSlot[] | undefined;
+  private slotError: string | undefined;
   private failedAt = 0;
 
-  constructor(private readonly bulletin: Bulletin) {}
+  constructor(
+    private readonly bulletin: Bulletin,
+    private readonly copies: SlotCopies,
+  ) {}
 
   /**
    * Sets the advice that the bulletin publishes next. A server that is too busy to answer keeps its last one.
    * @param warnings the keeper's own
+   * @param owesArchive whether the keeper has segments to archive
    */
-  async publish(view: View, settings: Settings, warnings: readonly string[] = []): Promise<void> {
+  async publish(view: View, settings: Settings, warnings: readonly string[], owesArchive: boolean): Promise<void> {
     const { kind } = view.server;
     if (kind === 'stopped') this.last = undefined;
     if (kind === 'primary' || kind === 'standby') await this.refresh(view, settings);
     const { found, role } = this.last ?? {};
     const isPrimary = role === 'primary';
     const required = view.policy.waitsForStandby ? replicationOf(view).commits.count : 0;
+    const outcomes = outcomesOf(view);
+    const all = [
+      warnings,
+      found ? warningsOf(view, found, isPrimary, this.ofPrimary) : [],
+      this.copies.warnings(),
+      this.slotError ?? [],
+    ];
     this.bulletin.advice = {
-      warning:
-        [...warnings, ...(found ? warningsOf(view, found, isPrimary, this.ofPrimary) : [])].join('; ') || undefined,
-      requiredStandbys: isPrimary ? String(required) : undefined,
-      logicalSlots: (isPrimary && found && firstOf(found.logicalSlots, MAX_NAMES)) || undefined,
-      settings: isPrimary ? JSON.stringify(found?.settings) : undefined,
+      warning: all.flat().join('; ') || undefined,
+      archive: owesArchive || (found && isArchiveLate(found)) ? 'failing' : undefined,
+      ...(isPrimary && {
+        requiredStandbys: String(required),
+        ifLost: outcomes ? formatOutcomes(outcomes) : this.bulletin.advice.ifLost,
+        logicalSlots: (found && firstOf(found.logicalSlots, MAX_NAMES)) || undefined,
+        settings: JSON.stringify(found?.settings),
+        access: JSON.stringify(found?.access),
+        physicalSlots: JSON.stringify(this.physicalSlots),
+      }),
     };
   }
 
@@ -77,12 +105,32 @@ export class Advisor {
     if (this.last?.role !== role) this.last = undefined;
     if (sinceBoot() < Math.max(this.last?.at ?? 0, this.failedAt) + INSPECTION_INTERVAL_MS) return;
     const postmaster = findPostmaster(layout.datadir);
+    if (!postmaster) return;
     const session = new Session(user);
-    const found = postmaster && (await inspect(session, postmaster).catch(() => undefined));
+    const query: Query = (sql) => session.query(postmaster, QUERY_TIMEOUT_MS, sql);
+    const found = await inspect(session, postmaster).catch(() => undefined);
+    if (found) {
+      this.last = { at: sinceBoot(), role, found };
+      this.slotError = await this.keepSlots(view, query).then(
+        () => undefined,
+        ({ message }: Error) => `it cannot keep the physical slots: ${message}`,
+      );
+    } else this.failedAt = sinceBoot();
     session.close();
-    if (found) this.last = { at: sinceBoot(), role, found };
-    else this.failedAt = sinceBoot();
-    const primary = role === 'standby' ? primaryOf(view) : undefined;
-    this.ofPrimary = primary && (await this.bulletin.settingsOn(primary.node));
+    const node = role === 'standby' ? primaryOf(view)?.node : undefined;
+    const { bulletin } = this;
+    this.ofPrimary = node
+      ? { settings: await bulletin.factOn(node, 'settings'), access: await bulletin.factOn(node, 'access') }
+      : {};
+  }
+
+  /** A primary of the previous release publishes no list, which is not an empty one. */
+  private async keepSlots(view: View, query: Query): Promise<void> {
+    const { server, nodes } = view;
+    if (server.kind === 'primary') this.physicalSlots = await this.copies.originals(query);
+    const primary = primaryOf(view);
+    if (server.kind !== 'standby' || !server.isStreaming || !primary || !isFollowing(view)) return;
+    const originals = await this.bulletin.factOn<PhysicalSlot[]>(primary.node, 'physicalSlots');
+    if (originals) await this.copies.follow(query, originals, nodes.length - 1, server.replayed);
   }
 }

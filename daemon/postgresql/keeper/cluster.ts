@@ -1,7 +1,7 @@
 /** The keeper's link to the cluster: the reports, the attributes for the operator, and the CIB. */
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
-import { replicaAttributes } from '../../../cib/cluster/replica-attributes.js';
+import { formatLag, replicaAttributes } from '../../../cib/cluster/replica-attributes.js';
 import { unpack } from '../../../cib/cluster/unpack.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Attributes, AttributeUpdate } from '../../../lib/clients/attributes/attributes.js';
@@ -17,15 +17,16 @@ import { FORMAT } from './disk.js';
 const LAG_INTERVAL_MS = 10_000;
 /** Repairs attributes that the cluster has lost, or an operator has changed. */
 const REPEAT_INTERVAL_MS = 10_000;
-const MAX_REASON_LENGTH = 400;
+const MAX_REASON_LENGTH = 800;
 
-/** Rounded up to a power of two, so that it seldom changes. */
-function formatLag(bytes: number): string {
-  const mib = 2 ** Math.max(0, Math.ceil(Math.log2(bytes / 2 ** 20)));
-  return mib < 1024 ? `under ${mib} MiB` : `under ${mib / 1024} GiB`;
+/** What only the other keepers read about the primary, as JSON. */
+const FACTS = ['settings', 'access', 'physicalSlots'] as const;
+const ADVICE = ['warning', 'archive', 'requiredStandbys', 'ifLost', 'logicalSlots', ...FACTS] as const;
+
+/** What the operator and the cluster's rules see. */
+export interface Shown extends Standing {
+  readonly readable?: 'primary' | 'standby' | undefined;
 }
-
-const ADVICE = ['warning', 'requiredStandbys', 'logicalSlots', 'settings'] as const;
 
 export class Bulletin {
   /** Published with each report. */
@@ -61,10 +62,9 @@ export class Bulletin {
     });
   }
 
-  async settingsOn(node: string): Promise<Record<string, string> | undefined> {
-    const [found] = await this.values(this.names.settings, node);
-    const settings = tryParseJson(found?.value ?? '');
-    return isJsonObject(settings) ? (settings as Record<string, string>) : undefined;
+  async factOn<Value>(node: string, fact: (typeof FACTS)[number]): Promise<Value | undefined> {
+    const [found] = await this.values(this.names[fact], node);
+    return tryParseJson(found?.value ?? '') as Value | undefined;
   }
 
   /** Reads an operator's request, and deletes it. */
@@ -77,7 +77,7 @@ export class Bulletin {
   }
 
   /** Without a report, it deletes the last one; without a standing, the state and the score. */
-  async publish(report: Report | undefined, standing?: Standing): Promise<void> {
+  async publish(report: Report | undefined, standing?: Shown): Promise<void> {
     const { names } = this;
     const now = sinceBoot();
     const lag = standing?.lag === undefined ? undefined : formatLag(standing.lag);
@@ -89,6 +89,8 @@ export class Bulletin {
       [names.report, report && JSON.stringify({ format: FORMAT, ...report })],
       [`master-${this.resource}`, score],
       [names.state, standing?.state],
+      [names.readable, standing?.readable],
+      [names.commits, standing?.isWaiting ? 'waiting' : undefined],
       [names.lag, keepsLag ? oldLag : lag],
       [names.reason, standing?.reason?.replaceAll(/\p{Cc}+/gu, ' ').slice(0, MAX_REASON_LENGTH)],
       ...ADVICE.map((key): [string, string | undefined] => [
@@ -101,7 +103,7 @@ export class Bulletin {
       this.repeatedAt = now;
     }
     const changed = values.filter(([name, value]) => !this.published.has(name) || this.published.get(name) !== value);
-    const isPrivate = (name: string): boolean => name === names.report || name === names.settings;
+    const isPrivate = (name: string): boolean => name === names.report || FACTS.some((fact) => name === names[fact]);
     const updates = changed.map(
       ([name, value]): AttributeUpdate => ({ name, value, ...(isPrivate(name) && { private: true }) }),
     );

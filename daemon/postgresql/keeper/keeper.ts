@@ -13,9 +13,12 @@ import { putStandbySignal } from '../server/launch.js';
 import { ServerLog } from '../server/log.js';
 import { findPostmaster, identify, isAlive } from '../server/processes.js';
 import { Advisor } from './advisor.js';
-import { type Bulletin, clusterNodes, isManaged } from './cluster.js';
+import { type Bulletin, clusterNodes, isManaged, type Shown } from './cluster.js';
 import { Disk } from './disk.js';
+import { Prober } from './prober.js';
+import { Rating } from './rating.js';
 import { checkCopy, type Workplace } from './repair.js';
+import { SlotCopies } from './slot-copies.js';
 import { isDisruptive, Steps } from './steps.js';
 import { Watch } from './watch.js';
 
@@ -27,10 +30,6 @@ const STAMP_INTERVAL_MS = 60_000;
 const REFUSAL_SHOWN_MS = 600_000;
 const CONTROLLER_TIMEOUT_MS = 1000;
 const STALLED_AFTER_MS = 900;
-/** A standby keeps its score for this long after the primary has gone, so that a switchover goes as planned. */
-const SCORE_GRACE_MS = 5000;
-/** A primary's report outlasts its connections while its shutdown waits for the archiver. */
-const DISCONNECTED_GRACE_MS = 10_000;
 
 const REPAIRS: Partial<Record<Step['kind'], 'copy' | 'rewind'>> = { copy: 'copy', join: 'copy', rewind: 'rewind' };
 
@@ -44,6 +43,8 @@ export class Keeper {
   private readonly watch: Watch;
   private readonly steps: Steps;
   private readonly backlog: Backlog;
+  private readonly prober: Prober;
+  private readonly rating = new Rating();
   /** Of an operator's request for a copy. */
   private refusal: { readonly text: string; readonly at: number } | undefined;
   private server: Server = { kind: 'stopped' };
@@ -51,8 +52,8 @@ export class Keeper {
   private acceptedLoss: string | undefined;
   /** Why the next step is not taken. */
   private obstacle: string | undefined;
-  private last: { report: Report; standing: Standing } | undefined;
-  private readonly times = { chores: 0, stamp: sinceBoot(), change: 0, received: 0, decided: 0, unmanaged: 0 };
+  private last: { report: Report; standing: Shown } | undefined;
+  private readonly times = { chores: 0, stamp: sinceBoot(), change: 0, received: 0, unmanaged: 0 };
   private summary = '';
 
   /** @param recordFailure has the controller record the resource as failed */
@@ -65,11 +66,12 @@ export class Keeper {
   ) {
     const { layout } = orders.settings;
     this.status = files.status(orders.run) ?? { run: orders.run, at: 0 };
-    this.advisor = new Advisor(bulletin);
+    this.advisor = new Advisor(bulletin, new SlotCopies(layout));
     this.disk = new Disk(layout);
     this.log = new ServerLog(layout);
     this.watch = new Watch(files, orders.settings);
     this.backlog = new Backlog(layout);
+    this.prober = new Prober(layout, files.passfile);
     this.steps = new Steps(this.watch, this.backlog, (server) => this.note({ server }));
   }
 
@@ -176,12 +178,13 @@ export class Keeper {
   private attempt(): View['attempt'] {
     const { attempt } = this.orders;
     if (!attempt || attempt.id === this.status.refused) return undefined;
-    return { id: attempt.id, isOverdue: sinceBoot() > attempt.deadline };
+    const deadline = Math.max(attempt.deadline, this.steps.fetcher.last?.deadline ?? 0);
+    return { id: attempt.id, isOverdue: sinceBoot() > deadline };
   }
 
   private async observe(isBusy: boolean): Promise<View> {
     const { settings } = this.orders;
-    const peers = await this.bulletin.peers();
+    const peers = this.steps.fetcher.screen(await this.bulletin.peers());
     if (!isBusy) await this.doChores(peers);
     const ledger = this.disk.ledger();
     const { node, policy } = settings;
@@ -197,6 +200,7 @@ export class Keeper {
       wal: { isSealed: false },
       wasFounded: settings.wasFounded === true,
       peers,
+      verdicts: this.prober.verdicts,
       attempt: this.attempt(),
       acceptedLoss,
     };
@@ -211,6 +215,7 @@ export class Keeper {
     if (isIntact(seen)) this.backlog.drain(this.watch.configured);
     if (server.kind === 'standby' && server.received !== this.last?.report.received) this.times.received = sinceBoot();
     if ((server.kind === 'primary' && hasWon(view)) || isResting(seen)) putStandbySignal(settings.layout);
+    this.prober.probe(seen);
     this.server = server;
     return seen;
   }
@@ -247,7 +252,8 @@ export class Keeper {
   private warnings(): string[] {
     const { refusal, watch } = this;
     const refused = refusal && sinceBoot() < refusal.at + REFUSAL_SHOWN_MS ? [refusal.text] : [];
-    return [...watch.userFiles.warnings(), ...watch.fallback.warnings(), ...this.backlog.warnings(), ...refused];
+    const sources = [watch.userFiles, watch.access, watch.fallback, this.backlog, this.prober, this.steps.fetcher];
+    return [...sources.flatMap((source) => source.warnings()), ...refused];
   }
 
   /** The keeper never restarts a server that has ended by itself: the cluster does, if it manages the resource. */
@@ -279,30 +285,29 @@ export class Keeper {
 
   private standing(view: View, failure: string | undefined): Standing {
     if (failure !== undefined) return failedStanding(failure);
-    const now = sinceBoot();
+    // The restart for a fetch must not make the cluster choose again.
+    if (view.attempt && view.attempt.id === this.steps.fetcher.last?.attempt && !hasWon(view))
+      return { state: 'candidate', score: SCORES.afterFetch, reason: this.steps.failed?.error };
     const running = this.steps.running?.kind;
-    const standing = standingOf(view, {
+    return standingOf(view, {
       resource: this.orders.settings.resource,
       isLowOnSpace: this.disk.space() !== 'ample',
-      isStalled: now > this.times.received + STALLED_AFTER_MS,
+      isStalled: sinceBoot() > this.times.received + STALLED_AFTER_MS,
       error: this.obstacle ?? this.steps.failed?.error ?? this.watch.problem,
       obstacle: this.watch.userFiles.obstacle,
       repair: running && REPAIRS[running],
     });
-    if (!standing.isUndecided) this.times.decided = now;
-    const graceMs = view.peers.some(({ office }) => office) ? DISCONNECTED_GRACE_MS : SCORE_GRACE_MS;
-    const isInGrace = standing.isUndecided && now < this.times.decided + graceMs;
-    return isInGrace && this.last ? { ...standing, score: this.last.standing.score } : standing;
   }
 
   private async publish(view: View, failure: string | undefined): Promise<Standing> {
     const { host, layout } = this.orders.settings;
-    const standing = this.standing(view, failure);
-    const fresh = reportOf(view, { host, port: findPostmaster(layout.datadir)?.port ?? 0 });
+    const standing = this.rating.show(view, this.standing(view, failure), sinceBoot());
+    const { port = 0, launchId: id = '' } = findPostmaster(layout.datadir) ?? {};
+    const fresh = reportOf(view, { host, port, id });
     // A primary that is too busy to answer is still the primary.
     const office = view.server.kind === 'silent' && hasWon(view) ? this.last?.report.office : fresh.office;
     const report = { ...fresh, office: failure === undefined ? office : undefined };
-    await this.advisor.publish(view, this.orders.settings, this.warnings());
+    await this.advisor.publish(view, this.orders.settings, this.warnings(), this.backlog.warnings().length > 0);
     await this.bulletin.publish(report, standing);
     if (standing.state !== this.last?.standing.state || standing.reason !== this.last.standing.reason)
       this.log.write([standing.state, standing.reason ?? []].flat().join(': '));

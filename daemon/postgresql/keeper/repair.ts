@@ -14,7 +14,7 @@ import type { Settings } from '../run-files.js';
 import { putStandbySignal } from '../server/launch.js';
 import type { ServerLog } from '../server/log.js';
 import { connectionString, slotName } from '../server/names.js';
-import { runProgram } from '../server/programs.js';
+import { askServer, runProgram } from '../server/programs.js';
 import { oldestWal, saveWalFrom, tailOfWal } from '../server/wal.js';
 import { type Disk, freeBytes } from './disk.js';
 import { copyOwn, moveBack, moveOut } from './own-files.js';
@@ -27,7 +27,7 @@ export interface Workplace {
 }
 
 /** Stops the server. It keeps running if the repair cannot begin. */
-type Halt = () => Promise<void>;
+export type Halt = () => Promise<void>;
 
 /** Beyond the size of the databases, for WAL. */
 const SPARE_BYTES = 128 * 2 ** 20;
@@ -43,10 +43,8 @@ const sourceOf = ({ passfile }: Workplace, { office }: Pick<Repair, 'office'>): 
 
 const shelterOf = ({ home }: Disk): string => join(home, 'own');
 
-async function ask(place: Workplace, repair: Pick<Repair, 'office'>, sql: string): Promise<string> {
-  const args = ['--no-psqlrc', '--no-password', '-Atc', sql, sourceOf(place, repair)];
-  return (await runProgram(place.settings.layout, 'psql', args)).stdout.trim();
-}
+const ask = (place: Workplace, repair: Pick<Repair, 'office'>, sql: string): Promise<string> =>
+  askServer(place.settings.layout, sourceOf(place, repair), sql);
 
 /** The slot exists only as long as the server is the primary of that term. */
 async function checkTerm(place: Workplace, repair: Repair): Promise<void> {

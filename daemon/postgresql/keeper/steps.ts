@@ -5,11 +5,12 @@ import type { View } from '../core/view.js';
 import { sinceBoot } from '../run-files.js';
 import { archivedTimelines, type Backlog } from '../server/archive.js';
 import { readControl } from '../server/control.js';
-import { canStartAsPrimary, checkLevel, type Launch, launchServer, passesSetup } from '../server/launch.js';
+import { canStartAsPrimary, checkLevel, launchServer, passesSetup } from '../server/launch.js';
 import { stopServer, waitUntil } from '../server/processes.js';
 import { runProgram } from '../server/programs.js';
 import { RESTART_SENDERS } from '../server/provision.js';
 import { newestTimeline, removeEmptyTimelines, reserveTimeline } from '../server/wal.js';
+import { Fetcher } from './fetch.js';
 import { runRepair, type Workplace } from './repair.js';
 import type { Watch } from './watch.js';
 
@@ -22,7 +23,7 @@ const RETRY_MS = { first: 2000, longest: 60_000 };
 
 /** These start or stop the server, so they need a managed resource. */
 export const isDisruptive = ({ kind }: Step): boolean =>
-  ['launch', 'resume', 'halt', 'retract', 'rewind', 'copy', 'join'].includes(kind);
+  ['launch', 'resume', 'halt', 'retract', 'fetch', 'rewind', 'copy', 'join'].includes(kind);
 
 export class Steps {
   /** The step that runs in the background. No other is taken meanwhile. */
@@ -31,6 +32,8 @@ export class Steps {
   failed:
     | { readonly kind: Step['kind']; readonly error: string; readonly delayMs: number; readonly retryAt: number }
     | undefined;
+
+  readonly fetcher = new Fetcher();
 
   /** The attempt whose promotion has been requested. */
   private promoted: string | undefined;
@@ -88,6 +91,8 @@ export class Steps {
       }
       case 'halt':
         return this.halt(place, view.server.kind === 'primary' ? SHUTDOWN_GRACE_MS : RESTART_GRACE_MS);
+      case 'fetch':
+        return this.fetcher.fetch(place, step, view.attempt?.id, () => this.halt(place, RESTART_GRACE_MS));
       case 'retract':
         await this.halt(place);
         removeEmptyTimelines(settings.layout, step.lsn);
@@ -119,14 +124,15 @@ export class Steps {
     if (!isPrimary && ledger?.wasElected) await this.backlog.takeOver(watch.configured, () => disk.space() === 'ample');
     disk.advanceStamp();
     watch.fallback.clear();
-    for (let fallback: Launch['fallback'] = {}; fallback; ) {
+    for (const [index, fallback] of watch.fallback.choices().entries()) {
       const server = await launchServer(layout, watch.configuration.path, log, { isPrimary, fallback });
       this.expect(server);
       watch.launched(server);
       if (await passesSetup(server)) return;
-      // Without a further fallback, the next observation reports the exit.
-      fallback = watch.fallback.after(log.lastError() ?? '', fallback);
+      if (index === 0) watch.fallback.note(log.lastError());
     }
+    // The next observation reports the exit.
+    watch.fallback.clear();
   }
 
   private async repair(step: Repair, { server }: View, place: Workplace): Promise<void> {

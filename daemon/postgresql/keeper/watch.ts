@@ -6,7 +6,8 @@ import type { ProcessId } from '../../../lib/os/processes/process.js';
 import { type Replication, replicationOf } from '../core/decide.js';
 import { isFollowing, isIntact, type Server, SILENT, type Standby, type View, type Wal } from '../core/view.js';
 import { type RunFiles, type Settings, sinceBoot } from '../run-files.js';
-import { allowReplication, Configuration, readerOf } from '../server/configuration.js';
+import { AccessRules } from '../server/access.js';
+import { Configuration, readerOf } from '../server/configuration.js';
 import { readControl } from '../server/control.js';
 import { Fallback } from '../server/fallback.js';
 import type { SettingReader } from '../server/limits.js';
@@ -23,7 +24,7 @@ import {
 import { roleStatement, slotStatements } from '../server/provision.js';
 import { isReplayingAt, WalScan } from '../server/records.js';
 import { Seal } from '../server/seal.js';
-import { Session } from '../server/session.js';
+import { type Query, Session } from '../server/session.js';
 import { UserFiles } from '../server/user-files.js';
 import { releaseTimelines } from '../server/wal.js';
 
@@ -41,6 +42,7 @@ const CANNOT_CONNECT_NOW = '57P03';
 export class Watch {
   readonly configuration: Configuration;
   readonly userFiles: UserFiles;
+  readonly access: AccessRules;
   readonly fallback: Fallback;
   readonly configured: SettingReader;
   /** Why the server accepts no session, or ignores our settings. */
@@ -65,7 +67,8 @@ export class Watch {
     this.user = user;
     this.configuration = new Configuration(files);
     this.configured = readerOf(layout, this.configuration.path);
-    this.userFiles = new UserFiles(layout);
+    this.userFiles = new UserFiles(layout, files);
+    this.access = new AccessRules(user);
     this.fallback = new Fallback(layout, files);
     this.seal = new Seal(files, this.configuration.unsourcedSince);
     this.session = new Session(user);
@@ -92,7 +95,7 @@ export class Watch {
     const replication = replicationOf(view);
     this.problem = undefined;
     if (isIntact(view)) await this.userFiles.check();
-    this.configuration.write(settings, replication, this.userFiles.path);
+    this.configuration.write(settings, replication, this.userFiles.path, this.userFiles.applied);
     if (isIntact(view) && this.configuration.removeOverrides(layout) && running) signal(running.pid, 'SIGHUP');
     if (replication.source) this.seal.reset();
     if (!running) {
@@ -175,13 +178,14 @@ export class Watch {
   private async correct(settings: Settings, { slots }: Replication, postmaster: Postmaster, seen: Observation) {
     let needsReload = !seen.isConfigured;
     const statements: string[] = [];
+    const query: Query = (sql) => this.session.query(postmaster, STATEMENT_TIMEOUT_MS, sql);
     try {
-      if (allowReplication(seen.accessFile)) needsReload = true;
+      const revision = seen.isConfigured && this.configuration.wanted;
+      if (await this.access.apply(seen.accessFile, this.files.parameters().access ?? '', revision, query))
+        needsReload = true;
       if (needsReload) await this.reload(postmaster);
       // A full disk or a busy server leaves the earlier copies.
-      await this.fallback
-        .learn(postmaster.pid, seen.accessFile, (sql) => this.session.query(postmaster, STATEMENT_TIMEOUT_MS, sql))
-        .catch(() => {});
+      await this.fallback.learn(postmaster.pid, seen.accessFile, query).catch(() => {});
       if (seen.server.kind === 'primary' && slots) {
         await this.provideRole(settings, postmaster);
         statements.push(

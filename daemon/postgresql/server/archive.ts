@@ -1,34 +1,50 @@
 /** The user's WAL archive: the timelines that it has, and the segments that a former primary owes it. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import { syncDirectory, writeDurably } from '../../../lib/os/fs/write.js';
+import { withTimeout } from '../../../lib/os/time/timeout.js';
 import { homeOf, type Layout } from '../layout.js';
 import { sinceBoot } from '../run-files.js';
+import { environmentOf } from './environment.js';
 import type { SettingReader } from './limits.js';
 import { signal } from './processes.js';
-import { PROGRAM_ENVIRONMENT } from './programs.js';
 import { copyDurably, directoryOf, historyName, newestTimeline } from './wal.js';
 
 const HISTORY_TIMEOUT_MS = 5000;
 const ARCHIVE_TIMEOUT_MS = 300_000;
 const RETRY_MS = 5000;
+const MAX_MESSAGE_LENGTH = 200;
+const OUTPUT_TIMEOUT_MS = 100;
+const STATUS = 'archive_status';
 
 /**
  * Runs archive_command or restore_command as a server does.
  * @returns why it has failed
  */
-async function runCommand({ datadir }: Layout, command: string, name: string, path: string, timeoutMs: number) {
+async function runCommand(layout: Layout, command: string, name: string, path: string, timeoutMs: number) {
+  const { datadir } = layout;
   const values: Record<string, string> = { '%f': name, '%p': path, '%r': '0'.repeat(24), '%%': '%' };
   const script = command.replaceAll(/%[fpr%]/g, (key) => values[key] ?? key);
-  const env = { PATH: PROGRAM_ENVIRONMENT.PATH, PGDATA: datadir };
-  const child = spawn('sh', ['-c', script], { cwd: datadir, env, stdio: 'ignore', detached: true });
+  const env = { ...environmentOf(layout), PGDATA: datadir };
+  const child = spawn('/bin/sh', ['-c', script], {
+    cwd: datadir,
+    env,
+    stdio: ['ignore', 'ignore', 'pipe'],
+    detached: true,
+  });
+  let output = '';
+  child.stderr.on('data', (text) => (output = (output + text).slice(-MAX_MESSAGE_LENGTH)));
+  const closed = once(child.stderr, 'close').catch(() => {});
   const timer = setTimeout(() => child.pid && signal(-child.pid, 'SIGKILL'), timeoutMs);
   const [status] = await once(child, 'exit').finally(() => clearTimeout(timer));
   if (status === 0) return undefined;
-  return status === null ? 'timed out' : `failed with exit status ${status}`;
+  if (status === null) return 'timed out';
+  // A process in the background may keep the pipe open.
+  await withTimeout(OUTPUT_TIMEOUT_MS, closed).catch(() => {});
+  return [`failed with exit status ${status}`, output.trim() || []].flat().join(': ');
 }
 
 /** The timelines after the node's newest that the archive has, as far as it answers in time. */
@@ -87,7 +103,7 @@ export class Backlog {
     syncDirectory(status);
   }
 
-  private statusDirectory = (): string => join(directoryOf(this.layout), 'archive_status');
+  private statusDirectory = (): string => join(directoryOf(this.layout), STATUS);
 
   /** The files that the server has marked for its archiver. */
   private ready(): string[] {
@@ -96,7 +112,7 @@ export class Backlog {
   }
 
   private files = (isLost: boolean): string[] =>
-    listDirectory(this.directory).filter((name) => name.endsWith(LOST) === isLost);
+    listDirectory(this.directory).filter((name) => name !== STATUS && name.endsWith(LOST) === isLost);
 
   /** Archives them in the background. */
   drain(configured: SettingReader): void {
@@ -113,14 +129,24 @@ export class Backlog {
 
   private async archive(configured: SettingReader): Promise<void> {
     const command = await configured('archive_command');
-    if (['', '(disabled)'].includes(command)) throw new Error('archive_command is not set');
-    for (const name of this.files(false)) {
+    if (['', '(disabled)'].includes(command))
+      throw new Error('archive_command is not set, and the agent cannot use archive_library');
+    // Tools such as pgBackRest look for the marks beside the file, as in pg_wal.
+    const marks = join(this.directory, STATUS);
+    rmSync(marks, { recursive: true, force: true });
+    mkdirSync(marks);
+    const names = this.files(false);
+    for (const name of names) writeFileSync(join(marks, `${name}.ready`), '');
+    for (const name of names) {
       const path = join(this.directory, name);
       const error = await runCommand(this.layout, command, name, path, ARCHIVE_TIMEOUT_MS);
       if (error !== undefined) throw new Error(`archive_command ${error}`);
+      rmSync(join(marks, `${name}.ready`), { force: true });
       rmSync(path);
       syncDirectory(this.directory);
     }
+    // 0.10.0 would take the directory for a segment.
+    rmSync(marks, { recursive: true });
   }
 
   /** While the resource is stopped here, nothing archives them. */

@@ -8,7 +8,7 @@ import type { Replication } from '../core/decide.js';
 import type { Layout } from '../layout.js';
 import { type RunFiles, replace, type Settings } from '../run-files.js';
 import type { SettingReader } from './limits.js';
-import { connectionString, ROLE, slotName, standbyName } from './names.js';
+import { connectionString, slotName, standbyName } from './names.js';
 import { runProgram } from './programs.js';
 
 type Values = Readonly<Record<string, string>>;
@@ -68,11 +68,12 @@ function hintsFor({ source, slots, isReadOnly }: Replication): Values {
 }
 
 const quote = (text: string): string => `'${text.replaceAll(/['\\]/g, '$&$&')}'`;
-const lines = (values: Values): string[] => Object.entries(values).map(([name, value]) => `${name} = ${quote(value)}`);
+export const lines = (values: Values): string[] =>
+  Object.entries(values).map(([name, value]) => `${name} = ${quote(value)}`);
 
 const UNSOURCED = /^# Without a source since .*/m;
 
-const include = (path: string): string => `include ${quote(path)}`;
+export const include = (path: string): string => `include ${quote(path)}`;
 
 export class Configuration {
   readonly path: string;
@@ -87,11 +88,14 @@ export class Configuration {
   /** Names the period in which the file has had no source, under any keeper. Empty if it has one. */
   unsourcedSince = (): string => UNSOURCED.exec(readIfPresent(this.path) ?? '')?.[0] ?? '';
 
-  /** @param included the user's settings */
-  write({ layout, node }: Settings, replication: Replication, included: string): void {
+  /**
+   * @param included the user's settings
+   * @param parameter those of them that come from the CIB, whose change causes a reload
+   */
+  write({ layout, node }: Settings, replication: Replication, included: string, parameter: string): void {
     const values = replicationSettings(replication, node, this.files.passfile);
     const hints = hintsFor(replication);
-    const key = JSON.stringify([values, hints]);
+    const key = JSON.stringify([values, hints, parameter]);
     const isSame = key === this.written.key;
     if (isSame && included === this.written.included) return;
     // Another included file alone causes no reload: the user's edits take effect when the user asks for it.
@@ -130,19 +134,4 @@ export function readerOf(layout: Layout, config: string): SettingReader {
   const { restore_command: _, ...fixed } = FIXED_SETTINGS;
   const args = [...locationOf(layout, config), ...asArguments(fixed)];
   return async (name) => (await runProgram(layout, 'postgres', ['-C', name, ...args])).stdout.trim();
-}
-
-const ACCESS_RULES = ['replication', 'postgres']
-  .map((database) => `host ${database} ${ROLE} all scram-sha-256 # added by ocf:metronome:PostgreSQL\n`)
-  .join('');
-
-/**
- * Lets the other nodes log in, unless pg_hba.conf has rules for their role.
- * @returns whether the file has changed
- */
-export function allowReplication(path: string): boolean {
-  const text = readIfPresent(path);
-  if (text === undefined || new RegExp(`^[^#\\n]*\\b${ROLE}\\b`, 'm').test(text)) return false;
-  writeDurably(path, ACCESS_RULES + text);
-  return true;
 }

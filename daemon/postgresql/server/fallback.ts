@@ -5,9 +5,9 @@ import { readIfReadable } from '../../../lib/os/fs/read.js';
 import { writeDurably } from '../../../lib/os/fs/write.js';
 import { homeOf, type Layout } from '../layout.js';
 import { type RunFiles, readJson, replace } from '../run-files.js';
+import type { Query } from './session.js';
 
 type Values = Readonly<Record<string, string>>;
-type Query = <Row>(sql: string) => Promise<Row[]>;
 
 /** They go on a command line, so none may hold a secret. */
 const START_SETTINGS = `SELECT name, setting FROM pg_settings
@@ -48,19 +48,16 @@ export class Fallback {
     this.seen = { pid, access };
   }
 
-  /** @returns the values for another try after a failed start; nothing if none is left */
-  after(error: string, tried: Values): Values | undefined {
-    const access = existsSync(this.accessFile) ? { hba_file: this.accessFile } : undefined;
+  /** The values for each try of a launch. A log does not tell which is needed: it may be translated, or elsewhere. */
+  choices(): Values[] {
+    const access: Values | undefined = existsSync(this.accessFile) ? { hba_file: this.accessFile } : undefined;
     const settings = readJson<Values>(this.settingsFile);
-    // The logging collector has begun before pg_hba.conf is read, and may have taken the message.
-    const isAccess = error === '' || /^could not load (?!server cert|private key|root cert|library)/.test(error);
-    const added = (isAccess ? [access, settings] : [settings]).find(
-      (values) => values && !Object.keys(values).every((name) => name in tried),
-    );
-    if (added) replace(this.causeFile, error || 'see its log');
-    else this.clear();
-    return added && { ...tried, ...added };
+    const both = access && settings && { ...access, ...settings };
+    return [{}, access, settings, both].filter((values) => values !== undefined);
   }
+
+  /** @param error why the server has not started without a fallback */
+  note = (error: string | undefined): void => replace(this.causeFile, error ?? 'see its log');
 
   /** Call it before a launch. */
   clear = (): void => rmSync(this.causeFile, { force: true });

@@ -1,9 +1,10 @@
-/** Asks a server for the facts behind the operator's warnings. No decision rests on them. */
+/** Asks a server for the facts behind the operator's warnings. No safety rests on them. */
 import { LIMIT_NAMES } from './limits.js';
+import { ROLE } from './names.js';
 import type { Postmaster } from './processes.js';
 import type { Session } from './session.js';
 
-const QUERY_TIMEOUT_MS = 2000;
+export const QUERY_TIMEOUT_MS = 2000;
 
 /** These name the node or its role, or have a default that depends on its disk. */
 const OWN_SETTINGS = [
@@ -34,6 +35,10 @@ const QUERY = `SELECT
     FROM pg_settings WHERE (source IN ('configuration file', 'command line') OR context = 'postmaster')
       AND coalesce(reset_val, '') <> coalesce(boot_val, '')
       AND category <> 'File Locations' AND category NOT LIKE '%Recovery Target' AND name <> ALL ($1)) AS settings,
+  (SELECT left(encode(sha256(textsend(string_agg(
+      ROW(type, database, user_name, address, netmask, auth_method, options)::text, ' ' ORDER BY place))), 'hex'), 8)
+    FROM (SELECT *, row_number() OVER () AS place FROM pg_hba_file_rules) rule
+    WHERE error IS NULL AND user_name <> '{${ROLE}}') AS access,
   ARRAY(SELECT name FROM pg_settings WHERE pending_restart AND source <> 'command line' ORDER BY 1) AS "pendingRestart",
   ARRAY(SELECT name FROM pg_settings WHERE name = ANY ($2) AND source = 'command line') AS "raisedLimits",
   CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() ELSE false END AS "isPaused",
@@ -49,6 +54,8 @@ const QUERY = `SELECT
 export interface Inspection {
   /** The digests of the values that are not PostgreSQL's defaults. */
   readonly settings: Readonly<Record<string, string>>;
+  /** The digest of the rules in pg_hba.conf, apart from those for replication between the nodes. */
+  readonly access: string | null;
   readonly pendingRestart: readonly string[];
   /** The limits that its launch has set, in place of the configured ones. */
   readonly raisedLimits: readonly string[];

@@ -10,11 +10,12 @@ import type { ProcessId } from '../../../lib/os/processes/process.js';
 import type { Layout } from '../layout.js';
 import { asArguments, FIXED_SETTINGS, locationOf, readerOf } from './configuration.js';
 import { type Control, readControl } from './control.js';
+import { environmentOf } from './environment.js';
 import { lowLimits, type SettingReader } from './limits.js';
 import type { ServerLog } from './log.js';
 import { SLOT_PREFIX } from './names.js';
 import { childrenOf, identify, isAlive, stopServer, waitUntil } from './processes.js';
-import { PROGRAM_ENVIRONMENT, runProgram } from './programs.js';
+import { runProgram } from './programs.js';
 import { WalReader } from './records.js';
 import { releaseTimelines, removeUnfinishedFork } from './wal.js';
 
@@ -123,7 +124,7 @@ export async function launchServer(
   const output = openSync(log.path, 'a', 0o640);
   try {
     const child = spawn(join(layout.bindir, 'postgres'), [...locationOf(layout, config), ...asArguments(settings)], {
-      env: { PATH: PROGRAM_ENVIRONMENT.PATH },
+      env: environmentOf(layout),
       cwd: '/',
       stdio: ['ignore', output, output],
       detached: true,

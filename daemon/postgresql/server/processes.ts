@@ -8,12 +8,15 @@ import { unlessGone } from '../../../lib/os/processes/login-sessions.js';
 import type { ProcessId } from '../../../lib/os/processes/process.js';
 import { startTimeOf, statOf } from '../../../lib/os/processes/process.js';
 import { sinceBoot } from '../run-files.js';
+import { ROLE } from './names.js';
 
 const POLL_MS = 25;
 /** For an immediate shutdown, and again after SIGKILL. */
 const EXIT_TIMEOUT_MS = 5000;
 /** From the moment that a shutdown waits for nothing else. */
 const ARCHIVER_GRACE_MS = 3000;
+/** For other consumers of the WAL than the standbys, from the request for a shutdown. */
+const CONSUMER_GRACE_MS = 1000;
 
 export const identify = (pid: number): ProcessId => ({ pid, start: startTimeOf(pid) });
 
@@ -63,13 +66,22 @@ export interface Postmaster {
   /** Empty until the server listens. */
   readonly socketDirectory: string;
   readonly isStopping: boolean;
+  readonly launchId: string;
+}
+
+/** The process id and the start time in a pid file. */
+export function launchIdIn(pidFile: string): string {
+  const [pid, , start] = pidFile.split('\n');
+  return `${pid} ${start}`;
 }
 
 export function findPostmaster(datadir: string): Postmaster | undefined {
-  const lines = (readIfReadable(join(datadir, 'postmaster.pid')) ?? '').split('\n');
+  const text = readIfReadable(join(datadir, 'postmaster.pid')) ?? '';
+  const lines = text.split('\n');
   const pid = Number(lines[0]);
   if (!isPostgres(pid) || !servesFrom(pid, datadir)) return undefined;
-  return { pid, port: Number(lines[3]), socketDirectory: lines[4] ?? '', isStopping: lines[7]?.trim() === 'stopping' };
+  const isStopping = lines[7]?.trim() === 'stopping';
+  return { pid, port: Number(lines[3]), socketDirectory: lines[4] ?? '', isStopping, launchId: launchIdIn(text) };
 }
 
 /** The postmaster's children, each with its title, such as `startup recovering SEGMENT`. */
@@ -120,6 +132,12 @@ export const cpuTicks = (datadir: string): number =>
     .flatMap((pid) => statOf(pid).slice(11, 15))
     .reduce((sum, ticks) => sum + Number(ticks), 0);
 
+/** A shutdown waits until each WAL sender's client has confirmed all WAL. */
+function endConsumers(postmaster: ProcessId): void {
+  for (const { pid, title } of childrenOf(postmaster))
+    if (title.startsWith('walsender ') && !title.startsWith(`walsender ${ROLE} `)) signal(pid, 'SIGTERM');
+}
+
 /**
  * Asks for a fast shutdown, after `graceMs` for an immediate one, and then kills. Without a grace, it only kills.
  * @returns whether all processes have ended
@@ -129,7 +147,9 @@ export async function stopServer(datadir: string, graceMs: number): Promise<bool
   if (postmaster && graceMs > 0 && !isSuspended(postmaster.pid)) {
     const id = identify(postmaster.pid);
     signal(id.pid, 'SIGINT');
-    const isWritten = await waitUntil(() => !isAlive(id) || awaitsOnlyArchiver(datadir, id.pid), graceMs);
+    const isDone = (): boolean => !isAlive(id) || awaitsOnlyArchiver(datadir, id.pid);
+    if (!(await waitUntil(isDone, CONSUMER_GRACE_MS))) endConsumers(id);
+    const isWritten = await waitUntil(isDone, graceMs - CONSUMER_GRACE_MS);
     if (!(await waitUntil(() => !isAlive(id), isWritten ? ARCHIVER_GRACE_MS : 0))) signal(id.pid, 'SIGQUIT');
     await waitUntil(() => !isAlive(id), EXIT_TIMEOUT_MS);
   }

@@ -1,16 +1,27 @@
-/** Finds the end of the WAL in its files, whether or not a server runs. The layout is that of versions 13 to 18. */
+/** Finds the end of the WAL in its files, whether or not a server runs. The layout is that of versions 13 to 19. */
 import { closeSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Wal } from '../core/view.js';
 import type { Layout } from '../layout.js';
 import { type Control, readControl } from './control.js';
 import { childrenOf } from './processes.js';
-import { ancestorsOf, directoryOf, newestTimeline } from './wal.js';
+import { ancestorsOf, directoryOf, newestTimeline, segmentName } from './wal.js';
 
 /** Offsets in a page's header. The first page of a segment has a longer one. */
-const PAGE = { flags: 2, timeline: 4, address: 8, remaining: 16, header: 24, longHeader: 40 };
-/** The page begins with the rest of a record; or in the place of a rest that a crash has lost. */
-const FLAG = { continues: 1, overwrites: 8 };
+const PAGE = { magic: 0, flags: 2, timeline: 4, address: 8, remaining: 16, header: 24, longHeader: 40 };
+/** The page begins with the rest of a record. */
+const CONTINUES = 1;
+/** By the magic number of each version: the page begins in the place of a rest that a crash has lost. */
+const OVERWRITES: ReadonlyMap<number, number> = new Map([
+  [0xd106, 8],
+  [0xd10d, 8],
+  [0xd110, 8],
+  [0xd113, 8],
+  [0xd116, 8],
+  [0xd118, 8],
+  [0xd122, 4],
+]);
+const overwritesFlag = (page: Buffer): number | undefined => OVERWRITES.get(page.readUInt16LE(PAGE.magic));
 /** Offsets in a record's header. */
 const RECORD = { previous: 8, info: 16, manager: 17, checksum: 20, header: 24 };
 /** After this record of resource manager 0, the segment is unused. */
@@ -73,8 +84,7 @@ export class WalReader {
   private chunk(timeline: number, begin: number): Buffer {
     if (this.cached?.timeline === timeline && this.cached.begin === begin) return this.cached.bytes;
     const { segmentBytes } = this.control;
-    const parts = [timeline, Math.floor(begin / 2 ** 32), Math.floor((begin % 2 ** 32) / segmentBytes)];
-    const name = parts.map((part) => part.toString(16).toUpperCase().padStart(8, '0')).join('');
+    const name = segmentName(timeline, begin, segmentBytes);
     const bytes = readChunk(join(directoryOf(this.layout), name), begin % segmentBytes);
     this.cached = { timeline, begin, bytes };
     return bytes;
@@ -92,6 +102,14 @@ export class WalReader {
   }
 
   hasPage = (address: number): boolean => this.pageFor(this.timelinesFrom(address), address) !== undefined;
+
+  /** @throws if the page of an LSN is there, and of an unknown version */
+  checkFormat(lsn: number): void {
+    const page = this.pageFor(this.timelinesFrom(lsn), lsn - (lsn % this.control.pageBytes));
+    if (!page || overwritesFlag(page) !== undefined) return;
+    const magic = page.readUInt16LE(PAGE.magic).toString(16).toUpperCase();
+    throw new Error(`unknown WAL format ${magic}: the agent supports PostgreSQL 13 to 19`);
+  }
 
   private headerBytes = (address: number): number =>
     address % this.control.segmentBytes === 0 ? PAGE.longHeader : PAGE.header;
@@ -122,7 +140,7 @@ export class WalReader {
     const { pageBytes, segmentBytes } = this.control;
     let address = lsn - (lsn % pageBytes);
     const first = this.pageFor(timelines, address);
-    if (!first || (lsn === address && first.readUInt16LE(PAGE.flags) & FLAG.continues)) return undefined;
+    if (!first || (lsn === address && first.readUInt16LE(PAGE.flags) & CONTINUES)) return undefined;
     const offset = Math.max(lsn - address, this.headerBytes(address));
     const begin = address + offset;
     const length = first.readUInt32LE(offset);
@@ -133,8 +151,8 @@ export class WalReader {
       address += pageBytes;
       const page = this.pageFor(timelines, address);
       const flags = page?.readUInt16LE(PAGE.flags) ?? 0;
-      if (flags & FLAG.overwrites) return this.read(timelines, address);
-      if (!page || !(flags & FLAG.continues) || page.readUInt32LE(PAGE.remaining) !== left) return undefined;
+      if (flags & (overwritesFlag(first) ?? 0)) return this.read(timelines, address);
+      if (!page || !(flags & CONTINUES) || page.readUInt32LE(PAGE.remaining) !== left) return undefined;
       const header = this.headerBytes(address);
       pieces.push(page.subarray(header, header + left));
       end = address + header + left;
@@ -157,7 +175,7 @@ export class WalReader {
     for (let address = roundUp(lsn, pageBytes) - pageBytes; address >= floor; address -= pageBytes) {
       const page = this.pageFor(this.timelinesFrom(address), address);
       if (!page) continue;
-      const rest = page.readUInt16LE(PAGE.flags) & FLAG.continues ? page.readUInt32LE(PAGE.remaining) : 0;
+      const rest = page.readUInt16LE(PAGE.flags) & CONTINUES ? page.readUInt32LE(PAGE.remaining) : 0;
       const begin = address + this.headerBytes(address) + roundUp(rest, 8);
       if (begin < Math.min(lsn, address + pageBytes)) return this.recordAt(begin);
     }
@@ -180,7 +198,7 @@ export class WalScan {
   read(layout: Layout, control: Control, server = { replayed: 0, received: 0 }): Pick<Wal, 'end' | 'isDamaged'> {
     const { replayed, received } = server;
     const reader = new WalReader(layout, control);
-    // This also shows that the reader knows the format.
+    reader.checkFormat(control.checkpoint);
     const checkpoint = reader.recordAt(control.checkpoint);
     if (!checkpoint) return { isDamaged: true };
     const known =

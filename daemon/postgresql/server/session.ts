@@ -11,6 +11,8 @@ const OPTIONS = [
   // A standby refuses every statement of a serializable transaction.
   'default_transaction_isolation=read\\ committed',
   'statement_timeout=0',
+  'session_preload_libraries=',
+  'local_preload_libraries=',
   'log_statement=none',
   'log_min_duration_statement=-1',
   'log_min_duration_sample=-1',
@@ -24,6 +26,8 @@ const NO_TIMEOUTS = `SELECT set_config(name, '0', false) FROM unnest('{idle_sess
 
 /** PostgreSQL's code for a session that no rule admits, and for a role that may not log in. */
 const INVALID_AUTHORIZATION = '28000';
+
+export type Query = <Row>(sql: string) => Promise<Row[]>;
 
 export class Session {
   private client: pg.Client | undefined;

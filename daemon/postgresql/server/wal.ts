@@ -1,5 +1,5 @@
 /** The files in pg_wal. */
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readSync, rmSync, statSync } from 'node:fs';
+import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readSync, rmSync, statSync, writeSync } from 'node:fs';
 import { copyFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { listDirectory, readIfPresent } from '../../../lib/os/fs/read.js';
@@ -37,6 +37,22 @@ export const oldestWal = (layout: Layout): number =>
 const prefixOf = (timeline: number): string => timeline.toString(16).toUpperCase().padStart(8, '0');
 
 export const historyName = (timeline: number): string => `${prefixOf(timeline)}.history`;
+
+export const segmentName = (timeline: number, lsn: number, segmentBytes: number): string =>
+  [timeline, Math.floor(lsn / 2 ** 32), Math.floor((lsn % 2 ** 32) / segmentBytes)].map(prefixOf).join('');
+
+/** Changes no other byte of the segment. The server must be stopped. */
+export function writeSegment(layout: Layout, name: string, segmentBytes: number, offset: number, bytes: Buffer): void {
+  const path = join(directoryOf(layout), name);
+  if (!existsSync(path)) writeDurably(path, Buffer.alloc(segmentBytes), 0o600);
+  const fd = openSync(path, 'r+');
+  try {
+    for (let done = 0; done < bytes.length; ) done += writeSync(fd, bytes, done, bytes.length - done, offset + done);
+    fsyncSync(fd);
+  } finally {
+    closeSync(fd);
+  }
+}
 
 /** A history without entries. A promotion skips its number, and no server can follow it. */
 const RESERVED = '# The archive has this timeline. Reserved by ocf:metronome:PostgreSQL\n';

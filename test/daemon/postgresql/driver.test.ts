@@ -9,12 +9,14 @@ import { Actions } from '../../../daemon/postgresql/actions.js';
 import type { Ledger, Office } from '../../../daemon/postgresql/core/view.js';
 import { Bulletin } from '../../../daemon/postgresql/keeper/cluster.js';
 import { Disk } from '../../../daemon/postgresql/keeper/disk.js';
+import { Fetcher } from '../../../daemon/postgresql/keeper/fetch.js';
 import { Keeper } from '../../../daemon/postgresql/keeper/keeper.js';
 import { runRepair } from '../../../daemon/postgresql/keeper/repair.js';
 import { settingsOf } from '../../../daemon/postgresql/parameters.js';
 import { recordDirectory, runFilesOf } from '../../../daemon/postgresql/residence.js';
 import { RunFiles, type Settings, sinceBoot } from '../../../daemon/postgresql/run-files.js';
-import { readControl } from '../../../daemon/postgresql/server/control.js';
+import { Backlog } from '../../../daemon/postgresql/server/archive.js';
+import { type Control, readControl } from '../../../daemon/postgresql/server/control.js';
 import { canStartAsPrimary, checkLevel, launchServer } from '../../../daemon/postgresql/server/launch.js';
 import { ServerLog } from '../../../daemon/postgresql/server/log.js';
 import {
@@ -25,6 +27,7 @@ import {
   serverProcesses,
   waitUntil,
 } from '../../../daemon/postgresql/server/processes.js';
+import { WalReader } from '../../../daemon/postgresql/server/records.js';
 import type { Attributes, AttributeUpdate } from '../../../lib/clients/attributes/attributes.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import type { ProcessId } from '../../../lib/os/processes/process.js';
@@ -143,6 +146,62 @@ t.test('a node that no longer has the WAL since its fork keeps its database', as
   await runRepair(place, { kind: 'rewind', fork: 5000, office, ledger, before: ledger }, async () => {});
   const kept = readdirSync(disk.home).find((name) => name.startsWith('data-')) ?? '';
   t.ok(existsSync(join(disk.home, kept, 'global/pg_control')));
+});
+
+for (const [name, launch, segments, expected, error] of [
+  ['adds only the missing bytes', '7', { '01': 'xxxxABCD', '02': 'EFGHxxxx' }, 'ownsABCD EFG\0\0\0\0\0', undefined],
+  ['takes nothing from a server that has restarted', '8', { '01': 'xxxxABCD' }, 'owns....', /has restarted/],
+  ['leaves no hole', '7', { '01': 'xxxxAB', '02': 'EFGHxxxx' }, 'owns....', /is incomplete/],
+] as const)
+  t.test(`a fetch ${name}`, async (t) => {
+    const { root, settings, disk } = nodeWith(t, {
+      'data/global/pg_control': name,
+      'data/pg_wal/000000010000000000000001': 'owns....',
+      ...Object.fromEntries(
+        Object.entries(segments).map(([end, bytes]) => [`donor/0000000100000000000000${end}`, bytes]),
+      ),
+      'bin/pg_controldata': 'echo Bytes per WAL segment: 8',
+      'bin/psql': `set -- $(echo "$4" | sed -En "1s/.*pg_wal.(\\w+)', ([0-9]+), ([0-9]+).*/\\1 \\2 \\3/p")
+        echo "$(tail -c +$(($2 + 1)) $(dirname $0)/../donor/$1 | head -c $3 | base64)|$(printf '${launch}\\n/\\n9' | base64)"`,
+    });
+    const donor = { host: 'n2', port: 5432, id: '7 9' };
+    const place = { settings, disk, passfile: '', log: new ServerLog(settings.layout) };
+    const fetcher = new Fetcher();
+    const done = fetcher.fetch(place, { kind: 'fetch', donor, timeline: 1, from: 12, to: 19 }, 'a', async () => {});
+    await (error ? t.rejects(done, error) : done);
+    const wal = join(root, 'data/pg_wal');
+    t.equal(
+      readdirSync(wal)
+        .map((file) => readFileSync(join(wal, file), 'latin1'))
+        .join(' '),
+      expected,
+    );
+    t.equal(fetcher.screen([{ node: 'n2', listener: donor, isDonor: true }])[0]?.isDonor, !error);
+  });
+
+t.test("an archive command finds its file's mark, and its error is shown", async (t) => {
+  const { root, settings } = nodeWith(t, { 'data/PG_VERSION': '', 'data.metronome/unarchived/05': '' });
+  const backlog = new Backlog(settings.layout);
+  const mark = '$(dirname %p)/archive_status/%f.ready';
+  backlog.drain(async () => `test -e ${mark} && echo the repository is down >&2; false`);
+  await waitUntil(() => String(backlog.warnings()).includes('exit status'), 60_000);
+  t.match(backlog.warnings(), [/lacks 05, .* exit status 1: the repository is down$/]);
+  const again = new Backlog(settings.layout);
+  again.drain(async () => `test -e ${mark}`);
+  t.ok(await waitUntil(() => readdirSync(join(root, 'data.metronome/unarchived')).length === 0, 60_000));
+});
+
+t.test('WAL of an unknown version is refused', async (t) => {
+  const { root, settings } = nodeWith(t, { 'data/pg_wal/000000010000000000000000': '' });
+  const check = (magic: number) => () => {
+    writeFileSync(
+      join(root, 'data/pg_wal/000000010000000000000000'),
+      Buffer.concat([Buffer.from(Uint16Array.of(magic).buffer)], 8192),
+    );
+    new WalReader(settings.layout, { pageBytes: 8192, segmentBytes: 2 ** 20 } as Control).checkFormat(40);
+  };
+  t.doesNotThrow(check(0xd122));
+  t.throws(check(0xd123), /unknown WAL format D123/);
 });
 
 t.test('a launch creates the directories that a boot has removed', async (t) => {

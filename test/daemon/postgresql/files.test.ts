@@ -4,10 +4,12 @@ import t, { type Test } from 'tap';
 import type { Ledger } from '../../../daemon/postgresql/core/view.js';
 import { Disk } from '../../../daemon/postgresql/keeper/disk.js';
 import { copyOwn, moveBack, moveOut } from '../../../daemon/postgresql/keeper/own-files.js';
+import { SlotCopies } from '../../../daemon/postgresql/keeper/slot-copies.js';
 import { findLayout, type Layout } from '../../../daemon/postgresql/layout.js';
 import { Backlog } from '../../../daemon/postgresql/server/archive.js';
 import { replicationSettings } from '../../../daemon/postgresql/server/configuration.js';
 import { slotName } from '../../../daemon/postgresql/server/names.js';
+import type { Query } from '../../../daemon/postgresql/server/session.js';
 import { flatten } from '../../../daemon/postgresql/server/user-files.js';
 import { newestTimeline, releaseTimelines, reserveTimeline } from '../../../daemon/postgresql/server/wal.js';
 import { repository } from '../../harness/repository.js';
@@ -178,6 +180,17 @@ t.test('a ledger with a replaced database and an unfinished promotion opens', as
   const fixture = join(repository(import.meta.dirname), 'test/golden/stores/postgresql-ledger-1-opening.json');
   copyFileSync(fixture, join(disk.home, 'ledger.json'));
   t.match(disk.ledger(), { replaces: String, opening: { timeline: 3, resumes: true } });
+});
+
+t.test('the record of the copied slots opens, and only those go with their originals', async (t) => {
+  const { disk, datadir } = claimed(t);
+  const fixture = join(repository(import.meta.dirname), 'test/golden/stores/postgresql-slots-1.json');
+  copyFileSync(fixture, join(disk.home, 'slots.json'));
+  const statements: string[] = [];
+  const query = async (sql: string) =>
+    statements.push(sql) && [{ free: 8, present: [{ name: 'barman' }, { name: 'own' }] }];
+  await new SlotCopies({ datadir } as Layout).follow(query as Query, [], 2, 0);
+  t.same(statements.slice(1), ["SELECT pg_drop_replication_slot('barman')"]);
 });
 
 t.test('a stopped former primary names the segments that it owes the archive', async (t) => {

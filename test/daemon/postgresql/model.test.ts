@@ -22,7 +22,7 @@ t.test('no acknowledged write is lost, and all nodes replicate once the faults e
       runWithFaults(world, random, EPISODES);
       world.isolated.clear();
       world.policy = { ...world.policy, excluded: [] };
-      for (const node of world.nodes) node.isStarted = true;
+      for (const node of world.nodes) Object.assign(node, { isStarted: true, isListening: true });
       // A query may hold up a standby for as long as its primary lives.
       if (world.nodes.some(({ server }) => server?.isPrimary))
         for (const { server } of world.nodes) if (server) server.isHeld = false;
@@ -37,6 +37,7 @@ t.test('no acknowledged write is lost, and all nodes replicate once the faults e
     t.same([...taken].sort(), [
       'claim',
       'copy',
+      'fetch',
       'halt',
       'launch',
       'promote',
@@ -78,7 +79,9 @@ t.test('a standby that is alone names the command that accepts a loss, which wor
   restart(second);
   recover(world);
   t.notOk(second.server?.isPrimary);
-  second.acceptedLoss = /n0 or n2 may have .* n1 set db-accept-loss (\S+)$/.exec(second.standing().reason ?? '')?.[1];
+  second.acceptedLoss = /n0 or n2 may have .* To lose nothing, start n0 or n2. .* n1 set db-accept-loss (\S+)$/.exec(
+    second.standing().reason ?? '',
+  )?.[1];
   t.notOk(startsWith(second.files?.wal ?? [], world.acknowledged));
   world.acknowledged = [];
   recover(world);

@@ -11,7 +11,7 @@ import {
 } from '../../../daemon/postgresql/core/decide.js';
 import { isRefused } from '../../../daemon/postgresql/core/election.js';
 import { standingOf } from '../../../daemon/postgresql/core/standing.js';
-import type { Repair, Step } from '../../../daemon/postgresql/core/step.js';
+import type { Fetch, Repair, Step } from '../../../daemon/postgresql/core/step.js';
 import {
   hasWon,
   type Ledger,
@@ -46,6 +46,7 @@ interface WalSender {
 }
 
 interface Process {
+  readonly id: string;
   isPrimary: boolean;
   replayed: number;
   readonly limit: number;
@@ -110,6 +111,13 @@ export class ModelNode {
   files: Files | undefined;
   server: Process | undefined;
   isStarted = true;
+  /** The cluster does not promote it. */
+  isBanned = false;
+  /** Other nodes can connect to its server. */
+  isListening = true;
+  /** As a keeper of the previous release, it offers no WAL, and gives no verdicts. */
+  isOld = false;
+  private verdicts: Record<string, boolean> = {};
   /** The records that it receives in a round. */
   bandwidth = Number.POSITIVE_INFINITY;
   attempt: { id: string; isOverdue: boolean } | undefined;
@@ -151,6 +159,7 @@ export class ModelNode {
     this.work = undefined;
     this.published = undefined;
     this.inbox.clear();
+    this.verdicts = {};
   }
 
   receive(from: ModelNode): void {
@@ -162,7 +171,17 @@ export class ModelNode {
   private upstream(source: Replication['source']): ModelNode | undefined {
     const node = this.world.nodes.find(({ name }) => name === source?.host);
     const hasSlot = source && node?.server?.slots.has(slotOf(this.name, source.term));
-    return node && hasSlot && this.world.reaches(this, node) ? node : undefined;
+    return node && hasSlot && this.connectsTo(node) ? node : undefined;
+  }
+
+  private connectsTo = (node: ModelNode): boolean => node.isListening && this.world.reaches(this, node);
+
+  private probe(): void {
+    for (const node of this.world.nodes) {
+      const report = this.inbox.get(node.name);
+      if (!report?.verdicts || this.isOld) delete this.verdicts[node.name];
+      else if (report.listener) this.verdicts[node.name] = this.connectsTo(node);
+    }
   }
 
   private observe(): Server {
@@ -213,6 +232,7 @@ export class ModelNode {
       wal: this.readWal(),
       wasFounded: this.wasFounded,
       peers: [...this.inbox.values()],
+      verdicts: { ...this.verdicts },
       attempt: this.attempt && { ...this.attempt },
       acceptedLoss: this.acceptedLoss,
     };
@@ -246,8 +266,10 @@ export class ModelNode {
     if (slots && this.server?.isPrimary)
       for (const node of slots.nodes) this.server.slots.add(slotOf(node, slots.term));
     if (this.attempt && !hasWon(this.view()) && isRefused(this.view())) this.attempt = undefined;
+    this.probe();
     const view = this.view();
-    this.published = reportOf(view, { host: this.name, port: 0 });
+    const report = reportOf(view, { host: this.name, port: 0, id: this.server?.id ?? '' });
+    this.published = this.isOld ? { ...report, listener: undefined, isDonor: undefined, verdicts: undefined } : report;
     const step = decide(view);
     if (step) this.world.taken.add(step.kind);
     this.work = step && this.perform(step);
@@ -257,6 +279,7 @@ export class ModelNode {
     const { server } = this;
     if (step.kind === 'rewind' || step.kind === 'copy') yield* this.repair(step);
     else if (step.kind === 'join') yield* this.join(step);
+    else if (step.kind === 'fetch') yield* this.fetch(step);
     else if (step.kind === 'store') this.ledger = step.ledger;
     else if (step.kind === 'claim') yield* this.claim(step.ledger);
     else if (step.kind === 'restart-senders') server?.senders.clear();
@@ -275,6 +298,7 @@ export class ModelNode {
     if (isPrimary && !files.isShutDown) throw new Error(`${this.name} starts as a primary without a clean shutdown`);
     files.isShutDown = false;
     this.server = {
+      id: String(world.unique()),
       isPrimary: false,
       replayed: 0,
       limit: world.raisesLimits ? world.unique() : (files.limit ?? 0),
@@ -313,6 +337,20 @@ export class ModelNode {
     this.ledger = ledger;
     yield;
     if (this.files) this.files.isStamped = true;
+  }
+
+  private *fetch({ donor, from, to }: Fetch): Generator<void> {
+    const node = this.world.nodes.find(({ name }) => name === donor.host);
+    for (const end of [Math.ceil((from + to) / 2), to]) {
+      if (!node?.files || node.server?.id !== donor.id || !this.connectsTo(node) || !this.files) return;
+      const theirs = node.files.wal.slice(0, end);
+      yield;
+      this.server = undefined;
+      yield;
+      const { wal } = this.files;
+      if (!startsWith(theirs, wal)) throw new Error(`${this.name} fetches WAL that does not continue its own`);
+      wal.push(...theirs.slice(wal.length));
+    }
   }
 
   private *join(step: Repair & { kind: 'join' }): Generator<void> {

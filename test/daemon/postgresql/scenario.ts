@@ -52,6 +52,7 @@ function injectFault(world: World, node: ModelNode, random: Random): void {
     () => promoted.stop(),
     () => world.nodes.map((each) => each.stop()),
     () => node.hold(),
+    () => (node.isListening = random.chance(0.7)),
     () => (world.hasBatchJob = !world.hasBatchJob),
     () => (world.isolated = new Set([promoted, ...world.nodes.filter(() => random.chance(0.2))])),
     () => (world.isolated = new Set(world.nodes.filter(() => random.chance(0.4)))),
@@ -124,7 +125,13 @@ export function runRound(world: World, isOverdue = false): void {
   }
   const [promoted, ...surplus] = world.nodes.filter(({ attempt }) => attempt);
   surplus.forEach(restart);
-  const best = world.nodes.toSorted((a, b) => b.standing().score - a.standing().score || 0)[0];
+  if (promoted?.server?.isPrimary && promoted.standing().score < 0) {
+    promoted.stop();
+    promoted.isStarted = true;
+  }
+  const best = world.nodes
+    .filter(({ isBanned, isStarted }) => isStarted && !isBanned)
+    .toSorted((a, b) => b.standing().score - a.standing().score || 0)[0];
   if (!promoted && best && best.standing().score > 0) promote(world, best);
 }
 

@@ -3,7 +3,7 @@ import pg from 'pg';
 import type { Test } from 'tap';
 import { formCluster, installPackage, waitForNodes } from './cluster.js';
 import type { DebianHosts } from './hosts.js';
-import { followManual } from './manual.js';
+import { blocksOf, runBlock } from './manual.js';
 import { DatabaseWriter } from './mariadb.js';
 import { activeHost, disableThrottling } from './outages.js';
 
@@ -59,7 +59,14 @@ export async function setUpCluster(hosts: DebianHosts, file?: string): Promise<v
 
 export async function setUpPostgresql(hosts: DebianHosts, file?: string): Promise<void> {
   await setUpCluster(hosts, file);
-  for (const heading of ['Set it up', 'Admit clients']) await followManual(hosts, PAGE, heading);
+  for (const heading of ['Set it up', 'Admit clients'])
+    for (const block of blocksOf(PAGE, heading)) {
+      const [command = '', rule] = (file && /^crm .* pg_hba (.*)$/m.exec(block.script)) || [];
+      // The previous release lacks that parameter.
+      const append = `echo ${rule} | tee -a /etc/postgresql/*/main/pg_hba.conf; ${psql('SELECT pg_reload_conf()')} || true`;
+      if (rule) await hosts.each((host) => hosts.run(host, append));
+      await runBlock(hosts, { ...block, script: block.script.replace(command, '') });
+    }
   await waitForReplication(hosts);
 }
 

@@ -8,7 +8,7 @@
  * - `postgresql/`: the agent's modules wrote these files beside a server, whose database is left out.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { readDelays } from '../../../cib/document/blocks.js';
@@ -145,18 +145,17 @@ t.test("the PostgreSQL agent's last working settings, archive backlog and shelte
   const home = homeOf(layout);
   t.equal(recordedDirectory({ METRONOME_DIR: root }, 'pgsqld'), '/srv/pg/main');
 
-  const files = new UserFiles(layout);
+  const run = new RunFiles(join(directory, 'run'));
+  const files = new UserFiles(layout, run);
   await files.check();
   t.match(readFileSync(files.path, 'utf8'), 'max_connections = 40');
   writeFileSync(join(layout.datadir, 'postgresql.auto.conf'), 'mistyped');
   await files.makeLoadable();
   t.match(readFileSync(join(layout.datadir, 'postgresql.auto.conf'), 'utf8'), 'ALTER SYSTEM');
 
-  const run = new RunFiles(join(directory, 'run'));
-  mkdirSync(run.own, { recursive: true });
-  const fallback = new Fallback(layout, run);
-  t.match(fallback.after('out of memory', {}), { max_connections: '40' });
-  t.same(fallback.after('could not load pg_hba.conf', {}), { hba_file: join(home, 'loaded.hba.conf') });
+  const access = { hba_file: join(home, 'loaded.hba.conf') };
+  const settings = { max_connections: '40' };
+  t.match(new Fallback(layout, run).choices(), [{}, access, settings, { ...access, ...settings }]);
 
   t.match(new Backlog(layout).warnings(), [/lacks 00000002\.history/, /may lack 000000010000000000000001 for good/]);
   t.equal(newestTimeline(layout), 2, 'timeline 3 is only reserved');

@@ -26,15 +26,16 @@ const LOW_DISK: Fault = {
   },
 };
 
-/** Both standbys are disconnected, and then the primary's node dies. */
+/** Both standbys are disconnected, and then the primary's node dies. It would make way for one that it could reach. */
 const WITHOUT_STANDBYS: Fault = {
   async inject(site) {
     const { hosts, victim, survivor } = site;
     const refuse = `sed -i '1i host replication all all reject' /etc/postgresql/*/main/pg_hba.conf`;
     const disconnect = psql('SELECT pg_reload_conf(), pg_terminate_backend(pid) FROM pg_stat_replication');
-    await hosts.run(victim, `${refuse}; ${disconnect}`);
-    await hosts.until(survivor, 'crm cluster health', /commits wait for a standby/);
-    await hosts.run(victim, 'sed -i 1d /etc/postgresql/*/main/pg_hba.conf');
+    for (const host of [...standbysOf(site), victim]) await hosts.run(host, `${refuse}; ${disconnect}`);
+    await hosts.until(survivor, 'crm cluster health || true', /commits wait for a standby/);
+    await hosts.each((host) => hosts.run(host, 'sed -i 1d /etc/postgresql/*/main/pg_hba.conf'));
+    await Promise.all(standbysOf(site).map((host) => hosts.run(host, psql('SELECT pg_reload_conf()'))));
     await FAULTS['power-cut'].inject(site);
   },
 };

@@ -1,0 +1,93 @@
+/** The server's configuration from the CIB and from Debian's environment file, and the plan for the copies of slots. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import t from 'tap';
+import { type LocalSlot, planCopies, type SlotFacts } from '../../../daemon/postgresql/core/slots.js';
+import { AccessRules } from '../../../daemon/postgresql/server/access.js';
+import { environmentOf } from '../../../daemon/postgresql/server/environment.js';
+import type { Query } from '../../../daemon/postgresql/server/session.js';
+import { parseSettings } from '../../../daemon/postgresql/server/settings-parameter.js';
+
+t.test('the parameter settings', async (t) => {
+  t.same(parseSettings(" Work_Mem = 8MB;; archive_command='a; echo ''b'''\nsearch_path=a, b; fsync=on"), {
+    values: { work_mem: '8MB', archive_command: "a; echo 'b'", search_path: 'a, b', fsync: 'on' },
+  });
+  for (const entry of ['fsync=off', 'INCLUDE=x', 'synchronous_commit=local', 'listen_addresses=', 'primary_conninfo=x'])
+    t.strictSame(parseSettings(`a=1; ${entry}`), {
+      values: { a: '1' },
+      ignored: `the parameter settings cannot change ${entry.split('=')[0]?.toLowerCase()}, on which the agent depends`,
+    });
+  for (const entry of ['secret', "a='secret", "a='secret\nfsync=off'", "a=b'secret'"])
+    t.match(parseSettings(`a=1; ${entry}`).error, /^invalid entry 2 (?!.*secret)/);
+});
+
+t.test(
+  "the parameter pg_hba follows the agent's rules, precedes the node's, and keeps the last that loaded",
+  async (t) => {
+    const own = 'local all all peer\nhost all all all trust';
+    const path = join(t.testdir({ hba: own }), 'hba');
+    const lines = (): string[] => readFileSync(path, 'utf8').split('\n');
+    const rules = (): string[] => lines().flatMap((line) => line.replace(/ ?#.*/, '') || []);
+    const query = (async () =>
+      lines().flatMap((text, at) =>
+        text.includes('trsut') ? { line: at + 1, error: 'invalid method "trsut"' } : [],
+      )) as Query;
+    const access = new AccessRules('postgres');
+    const apply = (parameter: string) => access.apply(path, parameter, 1, query);
+    const replication = ['replication', 'postgres'].map(
+      (name) => `host ${name} metronome_replication all scram-sha-256`,
+    );
+    const good = 'host all "a;b" all md5; host all all all reject';
+    const expected = [...replication, 'local postgres "postgres" peer', ...good.split('; '), ...own.split('\n')];
+    t.same([await apply(good), await apply(good), rules()], [true, false, expected]);
+    t.same([await apply('host a a all md5; host b b all trsut'), rules()], [false, expected]);
+    t.match(access.warnings(), [/previous rules are in use: invalid method in rule 2$/]);
+    writeFileSync(path, `${lines().join('\n')}\nhost c c all trsut`);
+    t.same([await apply('host a a all md5'), access.warnings()], [true, []], "the node's own mistake is not the CIB's");
+    t.same([await apply(''), rules()], [true, [...replication, ...own.split('\n'), 'host c c all trsut']]);
+  },
+);
+
+t.test("a server gets the variables of Debian's environment file", async (t) => {
+  const root = t.testdir({ environment: "# A = 1\nB = simple # note\nc='it''s # here'\nPATH '/opt/bin'\n" });
+  const layout = { datadir: '', bindir: '', config: join(root, 'postgresql.conf') };
+  t.strictSame(environmentOf(layout), { PATH: '/opt/bin', B: 'simple', c: "it's # here" });
+});
+
+const slot = (name: string, from?: number, more = {}): LocalSlot => ({
+  name,
+  from,
+  isActive: false,
+  isLost: false,
+  ...more,
+});
+
+const COPIES: Record<string, [Partial<SlotFacts>, string]> = {
+  'a new original': [{}, 'create a'],
+  'a consumer that has moved on': [{ present: [slot('a', 10)] }, 'advance a'],
+  'a standby that has not replayed that far': [{ present: [slot('a', 10)], replayed: 15 }, ''],
+  'a new primary whose copy is older': [{ present: [slot('a', 30)] }, ''],
+  'a dropped original': [{ originals: [], present: [slot('a', 10), slot('own', 10)] }, 'drop a'],
+  'a copy that is in use': [{ originals: [], present: [slot('a', 10, { isActive: true })] }, ''],
+  'a copy that has lost its WAL': [{ present: [slot('a', 10, { isLost: true })], room: 0 }, 'drop a, create a'],
+  'an original that was first used': [{ present: [slot('a')] }, 'drop a, create a'],
+  "a slot of the node's own": [{ present: [slot('a', 10)], recorded: [] }, 'taken a'],
+  'no room': [{ room: 0 }, 'crowded a'],
+  'a further node that needs the room': [{ present: [slot('a', 10)], room: -1 }, 'drop a, crowded a'],
+};
+
+for (const [name, [facts, expected]] of Object.entries(COPIES))
+  t.test(`the copies of slots with ${name}`, async (t) => {
+    const plan = planCopies({
+      originals: [slot('a', 20)],
+      present: [],
+      recorded: ['a'],
+      room: 1,
+      replayed: 50,
+      ...facts,
+    });
+    const steps = Object.entries(plan).flatMap(([kind, slots]) =>
+      slots.map((each: string | LocalSlot) => `${kind} ${typeof each === 'string' ? each : each.name}`),
+    );
+    t.equal(steps.join(', '), expected);
+  });
