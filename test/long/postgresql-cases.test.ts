@@ -1,17 +1,17 @@
 /**
- * Random databases meet a fault, with real servers. Health names their mistakes beforehand, writes resume without an
- * operator, and no acknowledged row is lost. Several cases share a lab.
+ * Random databases meet a fault, with real servers. Health names their mistakes beforehand. If it has promised a
+ * failover, writes resume without an operator, within the predicted time plus MARGIN seconds. Otherwise they resume
+ * after a repair. No acknowledged row is lost. Several cases share a lab.
  */
-import { existsSync } from 'node:fs';
 import t, { type Test } from 'tap';
 import { groupBy } from '../../cib/order/lists.js';
-import { CRM } from '../harness/crm.js';
 import { pauseBeforeRetry } from '../harness/eventually.js';
 import { FIRST_SEED, seedsOr } from '../simulator/seeds.js';
 import {
   type Case,
   describeCase,
   drawCase,
+  HANDICAPS,
   MISTAKES,
   type Mistake,
   NODE_FAULTS,
@@ -22,9 +22,11 @@ import {
   WORKLOADS,
 } from './postgresql/cases.js';
 import { Database } from './postgresql/database.js';
-import { Lab, NODES } from './postgresql/lab.js';
+import { Lab, NODES, REQUIREMENTS } from './postgresql/lab.js';
 
-const CASES_PER_LAB = 7;
+const CASES_PER_LAB = Number(process.env['CASES_PER_LAB'] ?? 7);
+/** A frozen server is noticed only after 20 s, and the databases of a lab recover at the same time. */
+const MARGIN_SECONDS = Number(process.env['MARGIN'] ?? 60);
 const FIRST_PORT = 6000;
 const HEALTH_TIMEOUT_MS = 60_000;
 
@@ -42,6 +44,7 @@ async function prepare(drawn: Case, database: Database): Promise<void> {
   await database.startWriting();
   await database.sql('node1', 'SELECT pg_switch_wal()');
   await awaitWarnings(drawn, database);
+  for (const [name, node] of drawn.handicaps) await HANDICAPS[name]?.impose(database, node);
 }
 
 /** A file that does not load hides the node's other mistakes, so one of them is enough for each node. */
@@ -65,28 +68,62 @@ async function awaitWarnings(drawn: Case, { lab, clone }: Database): Promise<voi
   }
 }
 
+interface Forecast {
+  /** The downtime after the loss of node1, if health has promised a failover. */
+  readonly seconds: number | undefined;
+  readonly warnings: string;
+}
+
+async function forecastOf({ handicaps }: Case, { lab, id, clone }: Database): Promise<Forecast> {
+  // Only so that the test cannot pass by promising nothing.
+  const mustPromise = handicaps.length < 2 && handicaps.every(([name]) => name === 'never-promoted');
+  for (const start = performance.now(); ; await pauseBeforeRetry(start, 3000)) {
+    const own = (await lab.health()).filter(({ resource }) => resource === id || resource === clone);
+    const seconds = own.find(({ code, node }) => code === 'downtime' && node === 'node1')?.downtime?.seconds;
+    const warnings = own.flatMap(({ state, text }) => (state === 'ok' ? [] : text)).join('\n');
+    if (seconds !== undefined || !mustPromise) return { seconds, warnings };
+    if (performance.now() > start + HEALTH_TIMEOUT_MS) throw new Error(`health promises no failover:\n${warnings}`);
+  }
+}
+
 /** @returns a summary */
-async function judge(database: Database): Promise<string> {
-  await database.writesResume();
+async function judge({ drawn, database, forecast, faultAt }: Run): Promise<string> {
+  const downtime = (await database.writesResume()).at - faultAt;
+  // Health predicts the loss of one node.
+  const promised = drawn.fault === 'blackout' ? undefined : forecast?.seconds;
+  if (promised !== undefined && downtime > promised + MARGIN_SECONDS)
+    throw new Error(`writes resumed after ${downtime} s, but health had predicted ${promised} s`);
   const { acknowledged, lost } = await database.lostRows();
   if (lost.length > 0) throw new Error(`acknowledged rows are lost: ${lost}`);
-  return `${acknowledged.length} rows`;
+  for (const [query, named] of settingsOf(drawn).flatMap(({ kept }) => (kept ? [kept] : [])))
+    if (promised !== undefined && !named.test(forecast?.warnings ?? ''))
+      await database.lab.until('client', database.psql([query]), /^t$/m);
+  return `${acknowledged.length} rows, down for ${downtime} s, promised: ${promised ?? 'nothing'}`;
+}
+
+interface Run {
+  readonly drawn: Case;
+  readonly database: Database;
+  forecast?: Forecast;
+  /** Seconds since 1970. */
+  faultAt: number;
+  isFailed?: boolean;
 }
 
 async function runTogether(t: Test, cases: readonly Case[]): Promise<void> {
   const lab = new Lab();
   t.teardown(() => lab.end());
   await lab.start();
-  const runs = cases.map((drawn, index) => {
+  const runs = cases.map((drawn, index): Run => {
     const lines = settingsOf(drawn).flatMap((setting) => setting.lines);
-    return { drawn, database: new Database(lab, `db${drawn.seed}`, FIRST_PORT + index, lines), isFailed: false };
+    return { drawn, database: new Database(lab, `db${drawn.seed}`, FIRST_PORT + index, lines), faultAt: 0 };
   });
-  const forEach = (task: (drawn: Case, database: Database) => Promise<unknown>): Promise<unknown> =>
+  const forEach = (task: (run: Run) => Promise<unknown>, chosen = runs): Promise<unknown> =>
     Promise.all(
-      runs
+      chosen
         .filter(({ isFailed }) => !isFailed)
         .map((run) =>
-          task(run.drawn, run.database).catch(async ({ message }: Error) => {
+          task(run).catch(async ({ message }: Error) => {
             run.isFailed = true;
             const diagnosis = await run.database.diagnosis();
             t.fail(describeCase(run.drawn), { diagnostic: false });
@@ -95,22 +132,31 @@ async function runTogether(t: Test, cases: readonly Case[]): Promise<void> {
           }),
         ),
     );
-  await forEach(prepare);
-  await NODE_FAULTS[cases[0]?.fault ?? '']?.(lab);
-  await forEach(async (drawn, database) => {
-    await SERVER_FAULTS[drawn.fault]?.(database);
-    t.pass(`${describeCase(drawn)}: ${await judge(database)}`);
+  const pass = async (run: Run) => t.pass(`${describeCase(run.drawn)}: ${await judge(run)}`);
+  await forEach(({ drawn, database }) => prepare(drawn, database));
+  await forEach(async (run) => (run.forecast = await forecastOf(run.drawn, run.database)));
+  const promised = runs.filter(({ forecast }) => forecast?.seconds !== undefined);
+  const nodeFault = NODE_FAULTS[cases[0]?.fault ?? ''];
+  if (nodeFault)
+    await forEach(async ({ drawn, database }) => drawn.behind && database.leaveBehind(drawn.behind), promised);
+  await nodeFault?.(lab);
+  await forEach(async (run) => {
+    await SERVER_FAULTS[run.drawn.fault]?.(run.database);
+    run.faultAt = Math.floor(Date.now() / 1000);
+    if (promised.includes(run)) await pass(run);
   });
+  const others = runs.filter((run) => !promised.includes(run) && !run.isFailed);
+  if (nodeFault && others.length > 0) await lab.reviveFirstNode();
+  await forEach(async (run) => {
+    for (const [name, node] of run.drawn.handicaps) await HANDICAPS[name]?.lift(run.database, node);
+    await pass(run);
+  }, others);
 }
 
-const NEEDED = ['/usr/lib/postgresql', CRM[0] === process.execPath ? 'a build' : CRM[0]];
-const missing = process.getuid?.() === 0 ? NEEDED.find((file) => !existsSync(file)) : 'root';
 const cases = Array.from({ length: seedsOr(20) }, (_, index) => drawCase(FIRST_SEED + index));
 
 for (const [kind, same] of groupBy(cases, ({ fault }) => (fault in NODE_FAULTS ? fault : 'faults of one server'))) {
   const labs = Math.ceil(same.length / CASES_PER_LAB);
   for (const [index, group] of groupBy(same, (drawn) => same.indexOf(drawn) % labs))
-    t.test(`${kind}, lab ${index + 1}`, { skip: missing !== undefined && `needs ${missing}` }, (t) =>
-      runTogether(t, group),
-    );
+    t.test(`${kind}, lab ${index + 1}`, REQUIREMENTS, (t) => runTogether(t, group));
 }

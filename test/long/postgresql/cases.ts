@@ -1,7 +1,7 @@
-/** What a case draws, independently: settings, mistakes, a past, a workload and a fault. */
+/** What a case draws, independently: settings, mistakes, a past, a workload, handicaps of the standbys and a fault. */
 import { Random } from '../../simulator/random.js';
 import type { Database } from './database.js';
-import { asPostgres, INITDB, type Lab, NODES, TRUST } from './lab.js';
+import { addressOf, asPostgres, INITDB, type Lab, NODES, TRUST } from './lab.js';
 
 type Step = (database: Database) => Promise<unknown>;
 
@@ -11,6 +11,8 @@ export interface Setting {
   readonly statement?: string;
   /** What health must say before the fault. */
   readonly named?: RegExp;
+  /** A query that must be true after the fault, unless health has named this. */
+  readonly kept?: readonly [query: string, named: RegExp];
 }
 
 /** In postgresql.conf from the beginning. */
@@ -25,6 +27,11 @@ export const SETTINGS: Readonly<Record<string, Setting>> = {
     lines: ['wal_level = logical'],
     statement: "SELECT pg_create_logical_replication_slot('audit', 'pgoutput')",
     named: /logical replication slots audit/,
+  },
+  'physical-slot': {
+    lines: [],
+    statement: "SELECT pg_create_physical_replication_slot('backup', true)",
+    kept: ["SELECT count(*) = 1 FROM pg_replication_slots WHERE slot_name = 'backup'", /physical slots backup/],
   },
   'short-timeouts': { lines: ['statement_timeout = 1s', 'idle_session_timeout = 500ms', 'lock_timeout = 1s'] },
   'repeatable-read': { lines: ["default_transaction_isolation = 'repeatable read'", 'wal_compression = on'] },
@@ -122,6 +129,54 @@ export const WORKLOADS: Readonly<Record<string, Step>> = {
   },
 };
 
+export interface Handicap {
+  /** Returns once it is in effect. */
+  impose(database: Database, node: string): Promise<unknown>;
+  lift(database: Database, node: string): Promise<unknown>;
+}
+
+const ban = (terms: string): Handicap => ({
+  impose: ({ lab, id, clone }, node) =>
+    lab.configure(`crm --force configure location ${id}-${node} ${clone} ${terms} -inf: ${node}`),
+  lift: ({ lab, id }, node) => lab.configure(`crm --force configure delete ${id}-${node}`),
+});
+
+/** The other nodes get no route to the server's port. */
+const firewall = (verb: string, { lab, port }: Database, node: string): Promise<unknown> =>
+  Promise.all(
+    NODES.map((each) => lab.attempt(each, `ip rule ${verb} to ${addressOf(node)} ipproto tcp dport ${port} prohibit`)),
+  );
+
+const exclude = ({ lab, id }: Database, nodes: string): Promise<unknown> =>
+  lab.configure(`crm --force resource param ${id} set excluded_nodes "${nodes}"`);
+
+/** Each standby has at most one. */
+export const HANDICAPS: Readonly<Record<string, Handicap>> = {
+  'never-promoted': ban('role=Promoted'),
+  stopped: {
+    ...ban(''),
+    async impose(database, node) {
+      await ban('').impose(database, node);
+      await database.lab.until(node, `test -e ${database.data}/postmaster.pid || echo gone`, /gone/);
+    },
+  },
+  excluded: {
+    async impose(database, node) {
+      await exclude(database, `$(crm_resource -r ${database.id} -g excluded_nodes 2> /dev/null) ${node}`);
+      const isOut = `SELECT current_setting('synchronous_standby_names') NOT LIKE '%${node}%'`;
+      await database.lab.until('client', database.psql([isOut], 'node1'), /^t$/m);
+    },
+    lift: (database) => exclude(database, 'none'),
+  },
+  unreachable: {
+    async impose(database, node) {
+      await firewall('add', database, node);
+      await database.publishes(node, `${database.id}-reason`, /cannot connect/);
+    },
+    lift: (database, node) => firewall('del', database, node),
+  },
+};
+
 const signal =
   (name: string): Step =>
   (database) =>
@@ -158,6 +213,9 @@ export interface Case {
   readonly pasts: readonly string[];
   readonly workloads: readonly string[];
   readonly fault: string;
+  readonly handicaps: readonly (readonly [name: string, node: string])[];
+  /** The standby that lacks the last commit when its primary's node is lost. */
+  readonly behind: string | undefined;
 }
 
 export function drawCase(seed: number): Case {
@@ -166,17 +224,27 @@ export function drawCase(seed: number): Case {
     Object.keys(table).filter(() => random.chance(probability));
   const someNodes = (): string[] =>
     random.chance(0.5) ? [...NODES] : random.shuffle(NODES).slice(1 + random.below(2));
-  return {
+  const drawn = {
     seed,
     settings: some(SETTINGS, 0.3),
-    mistakes: some(MISTAKES, 0.12).map((name) => [name, someNodes()]),
+    mistakes: some(MISTAKES, 0.12).map((name) => [name, someNodes()] as const),
     pasts: some(PASTS, 0.2),
     workloads: some(WORKLOADS, 0.4),
     fault: random.pick(Object.keys(random.chance(0.5) ? SERVER_FAULTS : NODE_FAULTS)),
   };
+  const standbys = NODES.slice(1);
+  const handicaps = standbys.flatMap((node) =>
+    random.chance(0.35) ? [[random.pick(['never-promoted', ...Object.keys(HANDICAPS)]), node] as const] : [],
+  );
+  // A standby with a handicap is then the only one that has the last commit.
+  const unhindered = standbys.filter((node) => !handicaps.some(([, each]) => each === node));
+  return { ...drawn, handicaps, behind: random.pick([...(handicaps.length === 1 ? [] : [undefined]), ...unhindered]) };
 }
 
-export function describeCase({ seed, settings, mistakes, pasts, workloads, fault }: Case): string {
+export function describeCase({ seed, settings, mistakes, pasts, workloads, fault, handicaps, behind }: Case): string {
   const placed = mistakes.map(([name, nodes]) => `${name} on ${nodes.join('+')}`);
-  return `SEED=${seed}: ${fault} with ${[...settings, ...placed, ...pasts, ...workloads].join(', ') || 'the defaults'}`;
+  const standbys = [...handicaps, ...(behind && fault in NODE_FAULTS ? [['behind', behind]] : [])].map(
+    ([name, node]) => `${node} ${name}`,
+  );
+  return `SEED=${seed}: ${fault} with ${[...standbys, ...settings, ...placed, ...pasts, ...workloads].join(', ') || 'the defaults'}`;
 }

@@ -1,5 +1,5 @@
 /** One resource of a lab, with its own directory and port, and a client that writes to it. */
-import { addressOf, asPostgres, type Lab, NODES, quoted, TEMPLATE } from './lab.js';
+import { addressOf, asPostgres, BINDIR, type Lab, NODES, quoted, TEMPLATE } from './lab.js';
 
 const OPERATIONS = `op start timeout=60s op stop timeout=120s op promote timeout=60s on-fail=demote
   op demote timeout=120s op monitor role=Promoted interval=5s timeout=60s
@@ -18,7 +18,7 @@ export class Database {
   constructor(
     readonly lab: Lab,
     readonly id: string,
-    private readonly port: number,
+    readonly port: number,
     private readonly settings: readonly string[],
   ) {
     this.home = `/var/lib/postgresql/${id}`;
@@ -62,7 +62,7 @@ export class Database {
     await lab.each(asPostgres(`mkdir ${home} ${home}/archive ${home}/space`));
     await lab.run('node1', `cp -a ${TEMPLATE} ${data}; ${this.writeSettings}`);
     await lab.configure(`crm configure <<END
-primitive ${id} ocf:metronome:PostgreSQL params initial_primary=node1 password=secret datadir=${data} ${OPERATIONS}
+primitive ${id} ocf:metronome:PostgreSQL params initial_primary=node1 password=secret datadir=${data} bindir=${BINDIR} ${OPERATIONS}
 clone ${this.clone} ${id} meta promotable=true migration-threshold=INFINITY failure-timeout=10min
 commit
 END`);
@@ -78,6 +78,10 @@ END`);
     await this.lab.until('node2', script, /(?:value="\d{3,4}".*){3}^f$/ms);
   }
 
+  /** Waits until the agent on a node has published a value. */
+  publishes = (node: string, name: string, value: RegExp): Promise<string> =>
+    this.lab.until(node, `attrd_updater -Q -n ${name}`, value);
+
   async stop(): Promise<void> {
     await this.lab.configure(`crm resource stop ${this.clone}`);
     await this.lab.until('node2', `crm_resource --locate -r ${this.clone}`, /NOT running/);
@@ -92,17 +96,29 @@ END`);
     await this.replicates();
   }
 
-  /** Logs each acknowledged row with the server that stored it. A cancelled commit succeeds with a warning. */
-  async startWriting(): Promise<void> {
+  /** Logs an acknowledged `$row` with its server and the time. A cancelled commit succeeds with a warning. */
+  private get write(): string {
     const insert = this.psql([
       'INSERT INTO writes VALUES (ROW) RETURNING id, inet_server_addr(), pg_postmaster_start_time()',
     ]);
+    return `answer=$(timeout 10 ${insert.replace('ROW', "'$row'")} 2>&1) && [ "\${answer%%|*}" = $row ] &&
+      echo "$answer|$(date +%s)" >> ${this.log}`;
+  }
+
+  /** Suspends a standby's WAL sender, and tries a commit. */
+  async leaveBehind(node: string): Promise<void> {
+    const sender = await this.sql('node1', `SELECT pid FROM pg_stat_replication WHERE application_name = '${node}'`);
+    await this.lab.attempt('node1', `kill -STOP ${sender}`);
+    await this.lab.attempt('client', `row=0; ${this.write}`);
+  }
+
+  async startWriting(): Promise<void> {
     await this.lab.run('client', `: > ${this.log}; rm -f ${this.log}.end`);
     this.writer = this.lab.attempt(
       'client',
       `for row in $(seq 100000); do
         [ ! -e ${this.log}.end ] || break
-        answer=$(timeout 10 ${insert.replace('ROW', "'$row'")} 2>&1) && [ "\${answer%%|*}" = $row ] && echo "$answer" >> ${this.log}
+        ${this.write}
         sleep 0.4
       done`,
     );
@@ -118,9 +134,15 @@ END`);
     await this.writer;
   }
 
-  /** Waits until another server than the first has acknowledged rows. */
-  async writesResume(): Promise<void> {
-    await this.lab.until('client', `cut -d '|' -f 2- ${this.log} | sort -u | wc -l`, /^[2-9]/);
+  /**
+   * Waits until a further server has acknowledged rows.
+   * @param earlier how many have before it
+   * @returns its address, and the time of its first row in seconds since 1970
+   */
+  async writesResume(earlier = 1): Promise<{ address: string; at: number }> {
+    const script = `awk -F '|' '!seen[$2, $3]++ && ++count > ${earlier} { print $2, $4; exit }' ${this.log}`;
+    const [address = '', at] = (await this.lab.until('client', script, /^[\d.]+ \d+$/m)).trim().split(' ');
+    return { address, at: Number(at) };
   }
 
   /** @returns the numbers of the acknowledged rows, and those that the primary lacks */

@@ -1,6 +1,6 @@
 /** A lab of three nodes with their own networks and files, and the host's PostgreSQL. */
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { HealthFinding } from '../../../lib/health/codes.js';
@@ -17,11 +17,17 @@ export const INITDB = 'initdb --no-sync --wal-segsize=1 --auth-host=trust';
 export const TRUST = 'host all postgres all trust';
 
 const WAIT_TIMEOUT_MS = 120_000;
-const PROGRAMS = 'PATH=$(ls -d /usr/lib/postgresql/*/bin | sort -V | tail -n 1):$PATH';
+/** PG_BIN names the programs of another version. */
+export const BINDIR = process.env['PG_BIN'] ?? '$(ls -d /usr/lib/postgresql/*/bin | sort -V | tail -n 1)';
+const PROGRAMS = `PATH=${BINDIR}:$PATH`;
 
 export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 export const asPostgres = (script: string): string =>
   `runuser -u postgres -- sh -ec ${quoted(`${PROGRAMS}\n${script}`)}`;
+
+const NEEDED = ['/usr/lib/postgresql', CRM[0] === process.execPath ? 'a build' : CRM[0]];
+const missing = process.getuid?.() === 0 ? NEEDED.find((file) => !existsSync(file)) : 'root';
+export const REQUIREMENTS = { skip: missing !== undefined && `needs ${missing}` };
 
 interface Result {
   readonly isSuccess: boolean;
@@ -90,6 +96,13 @@ export class Lab {
       crm configure property fencing-enabled=true fencing-action=off load-threshold=0%`);
     await this.each('rm -rf /etc/postgresql/* /var/lib/postgresql/*');
     await this.run('node1', asPostgres(`${INITDB} ${TEMPLATE}; echo '${TRUST}' >> ${TEMPLATE}/pg_hba.conf`));
+  }
+
+  /** After a power cut or a split. */
+  async reviveFirstNode(): Promise<void> {
+    await this.until('node2', 'crm_mon -1', /OFFLINE: \[ node1|Online: \[ node1 node2 node3/);
+    await this.crm('heal');
+    await this.crm('up');
   }
 
   async end(): Promise<void> {
