@@ -8,7 +8,7 @@ import { readControl } from '../server/control.js';
 import { canStartAsPrimary, checkLevel, launchServer, passesSetup } from '../server/launch.js';
 import { stopServer, waitUntil } from '../server/processes.js';
 import { runProgram } from '../server/programs.js';
-import { RESTART_SENDERS } from '../server/provision.js';
+import { RELEASE_REPLAY, RESTART_SENDERS } from '../server/provision.js';
 import { newestTimeline, removeEmptyTimelines, reserveTimeline } from '../server/wal.js';
 import { Fetcher } from './fetch.js';
 import { runRepair, type Workplace } from './repair.js';
@@ -19,6 +19,8 @@ const SHUTDOWN_GRACE_MS = 600_000;
 const RESTART_GRACE_MS = 2000;
 /** A launch that takes longer, such as one with a backlog to copy, goes on in the background. */
 const LAUNCH_WAIT_MS = 8000;
+/** A replay that is held again within this time gets its restart. */
+const RELEASE_INTERVAL_MS = 30_000;
 const RETRY_MS = { first: 2000, longest: 60_000 };
 
 /** These start or stop the server, so they need a managed resource. */
@@ -37,6 +39,7 @@ export class Steps {
 
   /** The attempt whose promotion has been requested. */
   private promoted: string | undefined;
+  private releasedAt = -RELEASE_INTERVAL_MS;
 
   /** @param expect notes which postmaster should be running */
   constructor(
@@ -90,6 +93,7 @@ export class Steps {
         return this.launch(view, place, isPossible);
       }
       case 'halt':
+        if (await this.release(view, place)) return;
         return this.halt(place, view.server.kind === 'primary' ? SHUTDOWN_GRACE_MS : RESTART_GRACE_MS);
       case 'fetch':
         return this.fetcher.fetch(place, step, view.attempt?.id, () => this.halt(place, RESTART_GRACE_MS));
@@ -100,6 +104,20 @@ export class Steps {
       default:
         return this.repair(step, view, place);
     }
+  }
+
+  /**
+   * Tries to free a held replay without a restart, after which the server might accept no session, and be no donor.
+   * @returns whether it has tried
+   */
+  private async release({ server }: View, { settings, log }: Workplace): Promise<boolean> {
+    if (server.kind !== 'standby' || !server.isHeld || server.needsRestart) return false;
+    if (sinceBoot() < this.releasedAt + RELEASE_INTERVAL_MS) return false;
+    this.releasedAt = sinceBoot();
+    log.write('its replay is held up, so its sessions are ended first');
+    await this.watch.execute(settings, RELEASE_REPLAY).catch(({ message }: Error) => log.write(message));
+    this.watch.reset();
+    return true;
   }
 
   private archived = ({ settings }: Workplace): Promise<number[]> =>

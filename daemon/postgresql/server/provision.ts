@@ -1,4 +1,4 @@
-/** What the standbys need on a primary: a role, and their slots. */
+/** The statements with which the keeper changes a server: for the role, the slots and the sessions. */
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import { ROLE } from './names.js';
 import type { Slot } from './observe.js';
@@ -43,3 +43,6 @@ export function slotStatements(wanted: readonly string[], present: readonly Slot
 
 export const RESTART_SENDERS = `SELECT pg_terminate_backend(pid) FROM pg_stat_replication
   WHERE usename = '${ROLE}' AND state = 'streaming' AND flush_lsn IS NOT NULL AND backend_start <= pg_conf_load_time()`;
+
+export const RELEASE_REPLAY = `SELECT pg_wal_replay_resume(), count(pg_terminate_backend(pid)) FROM pg_stat_activity
+  WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()`;
