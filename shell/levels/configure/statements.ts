@@ -42,7 +42,7 @@ function checkPunctuation(session: Session, sources: readonly (Source & SourceTe
     for (const { located } of lostBackslashesOf(source, 'warning')) session.say('warning', located);
     const forgotten = forgottenValuesOf(source);
     if (forgotten.length === 0 && source.file !== undefined)
-      for (const { line, column, message } of unreplacedVariables(source))
+      for (const { line, column, message } of unreplacedVariables({ ...source, file: source.file }))
         session.say('warning', `${source.file}:${line}:${column}: ${message}`);
     for (const error of [...lostBackslashesOf(source, 'error'), ...typographicQuotesOf(source), ...forgotten])
       mistakes.push(error);

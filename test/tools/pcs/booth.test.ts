@@ -150,6 +150,6 @@ t.test('a resource may name its instance as booth does', async (t) => {
     const { stderr } = await pcs('booth remove', {
       env: { PCS_SETTINGS_booth_config_dir: directory, CIB_file: cib.path },
     });
-    t.equal(!stderr.includes('not found in cib'), isFound, parameter);
+    t.equal(!stderr.includes('not found in cib'), isFound, String(parameter));
   }
 });

@@ -25,7 +25,7 @@ t.test('colocations', async (t) => {
       [second, first],
     ]) {
       const { run, output } = bench(t.testdir());
-      t.ok(await run(...BASE, `colocation one ${one}`, 'commit'), one);
+      t.ok(await run(...BASE, `colocation one ${one}`, 'commit'), String(one));
       await run(`colocation other ${other}`, 'commit');
       t.equal(/must run (?:together|apart), but by one/.test(output()), isRefused, `${one}, then ${other}`);
     }
