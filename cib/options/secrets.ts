@@ -135,11 +135,16 @@ function unnamedParts(name: string, value: string): SecretPart[] {
   ];
 }
 
-/** The tokens in any web address: its user, a segment of its path, or a value of its query. */
-function urlParts(value: string): SecretPart[] {
+/**
+ * The tokens in any web address: its user, a segment of its path, or a value of its query.
+ * @param named the secrets that have a name. A webhook with one of those does not have its whole path as the credential.
+ */
+function urlParts(value: string, named: readonly SecretPart[]): SecretPart[] {
   return [...value.matchAll(WEB_URL)].flatMap(({ 0: url, 1: user = '', 2: label = '', 3: path = '', index }) => {
     const start = index + url.length - path.length;
-    const inPath = /hook/i.test(label)
+    const isCredential =
+      /hook/i.test(label) && !named.some((part) => part.start >= start && part.start < index + url.length);
+    const inPath = isCredential
       ? [...path.matchAll(/.+/g)]
       : [...path.matchAll(/[^/?&=#]+/g)].filter(([text]) => TOKEN.test(text));
     const isUserToken = !user.includes(':') && TOKEN.test(user);
@@ -176,16 +181,17 @@ export function secretParts(name: string, value: string, reading: Reading = 'val
     const [label = '', text = ''] = match.slice(1).filter(Boolean);
     return { label, start: match.index + label.length, text };
   });
+  const named = labelledParts(
+    value,
+    LABEL,
+    (label, index) => names.test(label) && !(isMessage && matchAt(FALSE_LABEL, value, index)),
+  );
   const found = [
-    ...labelledParts(
-      value,
-      LABEL,
-      (label, index) => names.test(label) && !(isMessage && matchAt(FALSE_LABEL, value, index)),
-    ),
+    ...named,
     ...(SNMP_PARAMETER.test(name) ? labelledParts(value, SNMP_OPTION, () => true) : []),
     ...credentials,
     ...unnamedParts(name, value),
-    ...(reading === 'former' ? [] : [...urlParts(value), ...curlParts(name, value)]),
+    ...(reading === 'former' ? [] : [...urlParts(value, named), ...curlParts(name, value)]),
   ];
   const parts: SecretPart[] = [];
   for (const part of found.sort((a, b) => a.start - b.start)) {

@@ -200,6 +200,18 @@ t.test('six asterisks inside a value are text in an object without secrets', asy
     t.notOk(await run(line), line);
 });
 
+t.test("a webhook's named token is restored alone", async (t) => {
+  const { run, output, saved } = bench(t.testdir());
+  const file = join(t.testdirName, 'text.crm');
+  const alert = (end: string) => `alert al /bin/true attributes url="https://hooks.example/${end}"`;
+  t.ok(await run('configure', alert('notify?token=abc'), 'commit'), output());
+  for (const path of ['notify', 'other']) {
+    writeFileSync(file, alert(`${path}?token=******`));
+    t.ok(await run(`load update ${file}`, 'commit'), output());
+    t.match(saved(), `"https://hooks.example/${path}?token=abc"`);
+  }
+});
+
 t.test('shown text keeps a webhook and an attached password, and an edited mask is refused', async (t) => {
   const { run, output, saved } = bench(t.testdir());
   const file = join(t.testdirName, 'text.crm');
