@@ -46,11 +46,19 @@ function newMoves({ base, cib }: Edits): Element[] {
   return movesIn(cib).filter((move) => known.has(move.get('rsc')) && !earlier.some((each) => equal(each, move)));
 }
 
+/** The members that must move with a member: all before the first later one that is not critical, which stops. */
+function boundMembers(moved: Resource): readonly Resource[] {
+  const group = groupOf(moved);
+  const members: readonly Resource[] = group?.colocated ? group.children : [];
+  const own = members.indexOf(moved);
+  const end = members.findIndex((member, at) => at > own && !member.critical);
+  return end < 0 ? members : members.slice(0, end);
+}
+
 /** The bans of a resource in a role from a node, and those of the resources that it must run with. */
 function bansOf(cluster: Cluster, moved: Resource, role: Role, node: Node, seen: Set<Resource>): Location[] {
   seen.add(moved);
-  const group = groupOf(moved);
-  const related = new Set<Resource>([...within(group?.colocated ? group : moved), ...withAncestors(moved)]);
+  const related = new Set<Resource>([...within(moved), ...boundMembers(moved), ...withAncestors(moved)]);
   const applies = (each: Role): boolean => each === Role.unknown || each === role;
   const own = cluster.locations.filter(
     (ban) =>

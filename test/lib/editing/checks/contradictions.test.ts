@@ -38,6 +38,23 @@ t.test("a member's move is refused if its group cannot follow", async (t) => {
   t.match(output(), 'd cannot move to beta, because it is banned from that node by never');
 });
 
+t.test('a later member that is not critical does not hold the move back', async (t) => {
+  const cib = cibOf({ nodes: ['alpha', 'beta'], resources: '', options: { 'stonith-enabled': 'false' } });
+  for (const [optional, moved, isRefused] of [
+    ['e', 'c', false],
+    ['d', 'c', false],
+    ['c', 'c', true],
+    ['d', 'd', true],
+    ['e', 'f', true],
+  ] as const) {
+    const { run, output } = bench(t.testdir(), { cib, now: NOW });
+    await run('configure', ...RESOURCES, 'group g c d e f', `set ${optional}.meta.critical false`);
+    t.ok(await run('location never e -inf: beta', 'commit'), output());
+    await run(`location cli-prefer-${moved} ${moved} inf: beta`, 'commit');
+    t.equal(output().includes('cannot move to beta'), isRefused, `${moved}, if ${optional} is not critical`);
+  }
+});
+
 t.test('near misses', async (t) => {
   const { run, output } = bench(t.testdir());
   t.ok(await run('node attribute beta set standy on'));
