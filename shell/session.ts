@@ -231,7 +231,12 @@ export class Session extends SessionOutput implements SetupContext {
       this.client = undefined;
       throw error;
     });
-    return mayLackQuorum(this.options.force, this.gateEnv) ? forced(await this.client) : this.client;
+    return this.withQuorumOverride(await this.client);
+  }
+
+  /** Lets a client write without quorum, if the present options allow that. */
+  withQuorumOverride(client: CibClient): CibClient {
+    return mayLackQuorum(this.options.force, this.gateEnv) ? forced(client) : client;
   }
 
   /** The CIB that an environment names, or in a dry run its copy. */

@@ -43,11 +43,11 @@ function parseContent(reply: Element): Trial & TrialContent {
 }
 
 /** Confirms only this commit. */
-export async function confirmTrial(client: CibClient, revision: string, withoutQuorum = false): Promise<void> {
+export async function confirmTrial(client: CibClient, revision: string): Promise<void> {
   if ((await pendingTrial(client))?.revision !== revision) {
     throw new CibError('ENXIO', `Cannot confirm: commit ${revision} is not awaiting confirmation`);
   }
-  await client.call({ operation: 'confirm', lease: { revision }, options: { withoutQuorum } });
+  await client.call({ operation: 'confirm', lease: { revision } });
 }
 
 const NO_OWNER = 'the CIB manager cannot let a command end a trial, so only its deadline can; upgrade this node';

@@ -32,8 +32,8 @@ export function checkNewName(name: string): string {
 export const withCluster = <T>(session: Session, use: (client: CibClient) => Promise<T>): Promise<T> =>
   withClient(openCluster(session), use);
 
-export const openCluster = (session: Session): Promise<CibClient> =>
-  session.openCib({ ...session.env, CIB_shadow: undefined });
+export const openCluster = async (session: Session): Promise<CibClient> =>
+  session.withQuorumOverride(await session.openCib({ ...session.env, CIB_shadow: undefined }));
 
 /** Read the named shadow copy, or the one in use. */
 export async function readShadow(session: Session, name = session.env['CIB_shadow']): Promise<Shadow> {

@@ -36,8 +36,8 @@ export const CONFIRM = command({
     const trial = await withCluster(session, async (client) => {
       requireCluster(client);
       const pending = await pendingTrial(client);
-      if (revision !== undefined) await confirmTrial(client, revision, session.options.force);
-      else await client.call({ operation: 'confirm', options: { withoutQuorum: session.options.force } });
+      if (revision !== undefined) await confirmTrial(client, revision);
+      else await client.call({ operation: 'confirm' });
       return pending;
     });
     return remarks(trial ? `commit ${trial.revision} by ${trial.user} confirmed` : 'commit confirmed');
