@@ -42,9 +42,9 @@ export async function runCheck(session: Session, report: string | undefined, opt
  */
 export async function checkFirst(
   session: Session,
-  { runner, note }: Setup,
+  { runner, note }: Pick<Setup, 'runner' | 'note'>,
   options: CheckOptions,
-  isUnasked: boolean,
+  hasOwnYes: boolean,
 ): Promise<void> {
   const commands = installedPacemaker([options.directory]);
   const cib = await runningCib(commands);
@@ -55,7 +55,7 @@ export async function checkFirst(
     throw new CibError('ENOTSUP', message, {}, checkLines(result));
   }
   // Otherwise the user reads the findings, and is then asked.
-  if (differs(result) && isUnasked && !session.options.force) {
+  if (differs(result) && (hasOwnYes || session.options.yes) && !session.options.force) {
     const message = 'metronome would behave differently; nothing was changed (`crm --force` migrates anyway)';
     throw new CibError('ENOTSUP', message, {}, checkLines(result));
   }

@@ -1,3 +1,4 @@
+import { chmodSync } from 'node:fs';
 import t, { type Test } from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { InstalledScheduler } from '../../../lib/clients/cib/capabilities.js';
@@ -6,9 +7,11 @@ import { configurationFindings } from '../../../lib/migration-check/findings.js'
 import { replay } from '../../../lib/migration-check/replay.js';
 import { reportSource } from '../../../lib/migration-check/sources.js';
 import { checkLines } from '../../../lib/migration-check/text.js';
+import { checkFirst } from '../../../shell/levels/cluster/migrate-check.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { commandOf, type Placed, problemsOf } from '../../shell/answer/validate.js';
 import { bench } from '../../shell/harness.js';
+import { fakeCluster } from '../hosts/fake.js';
 
 const APP = '<primitive id="app" class="ocf" provider="pacemaker" type="Dummy"/>';
 
@@ -129,5 +132,20 @@ t.test('settings whose meaning changes are reported although the schedulers agre
   ] as const) {
     t.match(await changes(cibOf(resources)), expected, resources);
     t.equal(await changes(cibOf(resources).replace('2.1.5', '3.0.1')), '', 'not on Pacemaker 3');
+  }
+});
+
+t.test('no --yes accepts a difference that nobody has read', async (t) => {
+  const cib = cibOf(APP, 'remote-tls-port="1234"');
+  const directory = t.testdir({ cibadmin: `#!/bin/sh\necho '${cib}'\n` });
+  chmodSync(`${directory}/cibadmin`, 0o755);
+  for (const [isOfCommand, yes] of [
+    [true, false],
+    [false, true],
+  ] as const) {
+    const { session } = bench(directory, { options: { yes } });
+    const setup = { runner: fakeCluster([], undefined, directory).runner, note() {} };
+    const checked = checkFirst(session, setup, { directory, limit: 0, quiet: true }, isOfCommand);
+    await t.rejects(checked, { message: /would behave differently/ });
   }
 });
