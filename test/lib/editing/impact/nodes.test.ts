@@ -43,6 +43,8 @@ t.test('a node leaves', async (t) => {
     t.match(impactText(plan), /^Lasting outage: ledger\n/);
   }
   t.equal(planOf('stop', 'n1 n2 n3').outages, undefined, 'a stop of all nodes requests them');
+  const inStandby = { attributes: { n1: { standby: 'on' }, n2: { standby: 'on' } }, active: { mail: 'n3' } };
+  t.same(planOf('stop', 'n3', inStandby).outages, ['mail'], 'the last node that is not in standby');
   t.same(linesOf(planOf('stop', 'n3', { nodes: ['n1', 'n2', '!n3'] })), [], 'it has left already');
 });
 
