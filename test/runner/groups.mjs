@@ -39,7 +39,7 @@ export const GROUPS = {
     tests: [
       ...below('system', 'agents booth drill ipmi outages postgresql postgresql-agent postgresql-wal qdevice'),
       ...below('system', 'sbd.test sbd-crm sbd-lost-disk sbd-pcs'),
-      ...below('system', 'pipeline shadow-copies split-filter two-nodes'),
+      ...below('system', 'pipeline shadow-copies split-filter two-nodes workstation'),
       ...below(
         'system',
         'corosync- fencing-loop lab-machines operator-days pcs-this-host pcsd/ sbd-driver systemd-resources',
@@ -50,7 +50,7 @@ export const GROUPS = {
       ...below('daemon', 'attributes/ cib/ controller/ executor/ fencer/ launcher/ membership/ pcsd/ scheduler/'),
       'daemon/postgresql/',
       'docs/recipes/postgresql.md',
-      ...below('lib', 'agents/ clients/ fencing/ health/ ipc/ lab/ os/ store/'),
+      ...below('lib', 'agents/ clients/ fencing/ health/ ipc/ lab/ os/ remote/ store/'),
       ...below('tools', 'corosync- crm_ticket/ fence_ pacemakerd stonith_admin/'),
 
       'agents/',
@@ -61,6 +61,7 @@ export const GROUPS = {
       'examples/postgresql.sh',
       'lib/live-test/filter.ts',
       'shell/levels/lab/',
+      'shell/remote/',
       'shell/ssh.ts',
       'web/pcs-web-ui/',
     ],
