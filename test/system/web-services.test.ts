@@ -336,7 +336,7 @@ t.test('the page of a company', { skip: !CHROMIUM && 'chromium is not installed'
     await headline('reports waits for ticket site-a');
     t.match(await page.locator('.counts').innerText(), '1 waiting for a ticket · 1 disabled');
     await row('reports').locator('.name').click();
-    t.match(await page.locator('.suggestion').innerText(), 'pcs booth ticket grant site-a');
+    t.match(await page.locator('.suggestion').innerText(), 'crm_ticket --ticket site-a --grant --force');
     t.equal(await page.locator('.suggestion button').count(), 0);
     await page.keyboard.press('Escape');
     await must('crm configure delete t1');

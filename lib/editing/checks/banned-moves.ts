@@ -8,7 +8,7 @@ import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { adoptPartition } from '../../../cib/document/partition.js';
 import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import { movedResource } from '../../../cib/references/relocation.js';
+import { isBan, movedResource } from '../../../cib/references/relocation.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { sectionEntries } from '../../../cib/view/view.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
@@ -94,5 +94,7 @@ function moveFindings(cluster: Cluster, { id }: Element, obstaclesOf: (node: Nod
   const isOwn = topResource(banned) === topResource(move.resource);
   const ids = [...new Set(bans.map((ban) => ban.constraint ?? ban.id))].join(', ');
   const text = `${start}, because it ${isOwn ? '' : `must run with ${banned.id}, which `}is banned from that node by ${ids}`;
-  return [{ ...finding('move-banned', text), ...place }];
+  // The partner's own move, which a script may run next, clears such a ban.
+  const isTemporary = !isOwn && bans.every((ban) => isBan({ id: ban.constraint ?? ban.id }));
+  return [{ ...finding(isTemporary ? 'move-deferred' : 'move-banned', text), ...place }];
 }

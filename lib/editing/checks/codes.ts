@@ -180,7 +180,10 @@ export const CODES = {
     'error',
     'A resource is moved to a node from which a location bans it, or a resource that it must run with.',
   ],
-  'move-deferred': ['warning', 'A resource is moved to a node that runs no resources now, as in standby.'],
+  'move-deferred': [
+    'warning',
+    'A resource is moved to a node that runs no resources now, as in standby, or from which `ban` keeps a resource that it must run with.',
+  ],
   'erases-running': [
     'error',
     'A change erases the configuration while resources are running. `cibadmin --erase --force` may do that.',

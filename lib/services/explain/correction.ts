@@ -14,12 +14,18 @@ export type Correction =
   | { readonly kind: 'delete-attribute'; readonly node: string; readonly name: string }
   | { readonly kind: 'set-attribute'; readonly node: string; readonly name: string; readonly value: string }
   | { readonly kind: 'start-nodes'; readonly nodes: readonly string[] }
-  | { readonly kind: 'grant' | 'activate'; readonly ticket: string };
+  | { readonly kind: 'activate'; readonly ticket: string }
+  /** `booth` is the instance that manages the ticket. */
+  | { readonly kind: 'grant'; readonly ticket: string; readonly booth: string | undefined };
 
-export const crmCommand = (correction: Correction): string =>
-  shellLine(
-    correction.kind === 'confirm' ? ['stonith_admin', '--confirm', correction.node] : ['crm', ...crmWords(correction)],
-  );
+export function crmCommand(correction: Correction): string {
+  if (correction.kind === 'confirm') return shellLine(['stonith_admin', '--confirm', correction.node]);
+  if (correction.kind !== 'grant' || correction.booth === undefined) return shellLine(['crm', ...crmWords(correction)]);
+  return shellLine(['booth', 'grant', ...boothOption('-c', correction.booth), correction.ticket]);
+}
+
+/** Names a booth instance, unless it is the default one. */
+export const boothOption = (option: string, name = 'booth'): string[] => (name === 'booth' ? [] : [option, name]);
 
 /** What to repair, and then what to type. */
 export const fixText = (repair: string | undefined, commands: readonly string[]): string =>
@@ -64,6 +70,6 @@ function crmWords(correction: Exclude<Correction, { kind: 'confirm' }>): string[
       // Its repair is to make sure that no other site has the ticket.
       return ['--force', 'site', 'ticket', 'grant', correction.ticket];
     case 'activate':
-      return ['site', 'ticket', correction.kind, correction.ticket];
+      return ['site', 'ticket', 'activate', correction.ticket];
   }
 }

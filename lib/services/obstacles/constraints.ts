@@ -2,12 +2,12 @@
 
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Ticket } from '../../../cib/cluster/model/constraint.js';
-import { withAncestors } from '../../../cib/cluster/model/relations.js';
+import { primitivesOf, withAncestors } from '../../../cib/cluster/model/relations.js';
 import { missingTickets } from '../../../cib/cluster/placement/services.js';
 import { isBan, isRelocation, MOVE_PREFIX, UNFINISHED_SUFFIX } from '../../../cib/references/relocation.js';
 import { sectionEntries, sectionIn } from '../../../cib/view/view.js';
 import { bansOf } from '../bans.js';
-import { absenceOf, byHand, type Edit, idOf, removeLocation } from './edits.js';
+import { absenceOf, afterRepair, byHand, type Edit, idOf, removeLocation } from './edits.js';
 import { type Row, row, type Scopes } from './row.js';
 
 const LOCK = row('resource', ({ resource: { lockNode } }) => (lockNode ? [{ lockNode }] : []), {
@@ -83,10 +83,7 @@ const UNFINISHED_COPY = row(
   {
     kind: 'location',
     wait: ({ id }) => ({ text: `the ban ${id} exists` }),
-    end: ({ id, resource }) => ({
-      ...removeLocation(id),
-      repair: `give the copy ${idOf(resource)} parameters of its own`,
-    }),
+    end: ({ id, resource }) => afterRepair(`give the copy ${idOf(resource)} parameters of its own`, removeLocation(id)),
   },
 );
 
@@ -100,24 +97,36 @@ const DRBD_FENCE = row(
   },
 );
 
-const isKnown = ({ cib }: Cluster, { id }: Ticket): boolean =>
-  cib.child('status')?.child('tickets')?.child('ticket_state', id) !== undefined;
+const knownTickets = ({ cib }: Cluster): string[] =>
+  (cib.child('status')?.child('tickets')?.elements('ticket_state') ?? []).flatMap(({ id }) => id ?? []);
+
+const isKnown = (cluster: Cluster, { id }: Ticket): boolean => knownTickets(cluster).includes(id);
 
 const ticketText = ({ id, granted }: Ticket): string => `ticket ${id} is ${granted ? 'in standby' : 'not granted'}`;
 
+/** The booth instance that may manage a ticket. It would not learn of a grant by hand, and could grant it elsewhere. */
+function boothOf(cluster: Cluster, { attributes }: Ticket): string | undefined {
+  const isUsed = attributes.has('term') || primitivesOf(cluster).some(({ agent }) => agent.type === 'booth-site');
+  return attributes.get('booth-cfg-name') ?? (isUsed ? 'booth' : undefined);
+}
+
 /** Granting a ticket does not end its standby. */
-const enableTicket = ({ id: ticket, granted, standby }: Ticket): Edit => ({
-  text: `${[!granted && 'grant', standby && 'activate'].filter(Boolean).join(' and ')} the ticket ${ticket}${granted ? '' : ', if no other site has it'}`,
-  repair: granted ? undefined : `make sure that no other site has the ticket ${ticket}`,
-  corrections: [
-    ...(granted ? [] : [{ kind: 'grant', ticket } as const]),
-    ...(standby ? [{ kind: 'activate', ticket } as const] : []),
-  ],
-  apply(copy) {
-    copy.setTicket(ticket, 'granted', true);
-    copy.setTicket(ticket, 'standby', false);
-  },
-});
+function enableTicket(cluster: Cluster, state: Ticket): Edit {
+  const { id: ticket, granted, standby } = state;
+  const others = isKnown(cluster, state) ? '' : knownTickets(cluster).join(' or ');
+  const spelling = others && `that ${ticket} is not a misspelling of ${others}, and `;
+  return afterRepair(!granted && `make sure ${spelling}that no other site has the ticket ${ticket}`, {
+    text: `${[!granted && 'grant', standby && 'activate'].filter(Boolean).join(' and ')} the ticket ${ticket}`,
+    corrections: [
+      ...(granted ? [] : [{ kind: 'grant', ticket, booth: boothOf(cluster, state) } as const]),
+      ...(standby ? [{ kind: 'activate', ticket } as const] : []),
+    ],
+    apply(copy) {
+      copy.setTicket(ticket, 'granted', true);
+      copy.setTicket(ticket, 'standby', false);
+    },
+  });
+}
 
 const TICKET = row(
   'resource',
@@ -134,7 +143,7 @@ const TICKET = row(
       defersStart: true,
       isForNew: !isKnown(cluster, ticket),
     }),
-    end: ({ ticket }) => enableTicket(ticket),
+    end: ({ cluster, ticket }) => enableTicket(cluster, ticket),
   },
 );
 

@@ -32,6 +32,10 @@ export const byHand = (repair: string, apply: Edit['apply']): Edit => ({
   apply,
 });
 
+/** An edit that is safe only after a repair. Views that show only its text name that too. */
+export const afterRepair = (repair: string | false | undefined, edit: Edit): Edit =>
+  repair ? { ...edit, repair, text: `${repair}, then ${edit.text}` } : edit;
+
 /** @param kind the dedicated command for this setting, if there is one */
 export const setMeta = (
   resource: string,

@@ -7,7 +7,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import { lacksQuorum } from '../../../cib/cluster/quorum.js';
 import { fencingPlan, canFence as isFeasible, whyImpossible } from '../../protection/fencing-plan.js';
 import { fencerOn, membersOf } from '../../protection/protection.js';
-import { byHand, type Edit, setMeta, startNodes } from './edits.js';
+import { afterRepair, byHand, type Edit, setMeta, startNodes } from './edits.js';
 import { type Row, row } from './row.js';
 
 const QUORUM = row('cluster', ({ cluster }) => lacksQuorum(cluster), {
@@ -17,8 +17,8 @@ const QUORUM = row('cluster', ({ cluster }) => lacksQuorum(cluster), {
   end({ cluster }) {
     const offline = membersOf(cluster).filter(({ online }) => !online);
     const lost = offline.flatMap(({ unclean, name }) => (unclean ? name : []));
-    const repair = lost.length > 0 ? `boot ${lost.join(', ')}, or repair the network` : undefined;
-    return offline.length > 0 && { ...startNodes(offline, true), repair };
+    const repair = lost.length > 0 && `boot ${lost.join(', ')}, or repair the network`;
+    return offline.length > 0 && afterRepair(repair, startNodes(offline, true));
   },
 });
 

@@ -6,7 +6,7 @@ import type { Node } from '../../../cib/cluster/model/node.js';
 import { INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
 import { ALLOW_UNHEALTHY, exposedAgents } from '../../scheduler/health-agents.js';
 import { isPermanent } from './attributes.js';
-import { byHand, type Edit, setMeta, startNodes, together } from './edits.js';
+import { afterRepair, byHand, type Edit, setMeta, startNodes, together } from './edits.js';
 import { type Row, row } from './row.js';
 
 export const ABSENCE = row('node', ({ node }) => node.unclean || node.pending || !node.online, {
@@ -21,7 +21,7 @@ export const ABSENCE = row('node', ({ node }) => node.unclean || node.pending ||
   end({ cluster, node }) {
     const repair = holdOf(cluster, node) && `remove the cause of the fencings of ${node.name}`;
     const canStart = cluster.quorate && node.kind === 'cluster' && !node.unclean && !node.pending;
-    return canStart && { ...startNodes([node], false), repair };
+    return canStart && afterRepair(repair, startNodes([node], false));
   },
 });
 

@@ -148,14 +148,7 @@ function managementSwitch(
       finding({ resource, pair }) {
         if (!pair) return undefined;
         const setting = `${name}=${definitionOf(resource, name)?.value} of ${isDefault(pair) ? 'rsc_defaults' : idOf(resource)}`;
-        return (
-          pair && {
-            code: 'maintenance',
-            text: `${setting} disables recovery`,
-            name: setting,
-            isShared: isDefault(pair),
-          }
-        );
+        return { code: 'maintenance', text: `${setting} disables recovery`, name: setting, isShared: isDefault(pair) };
       },
       lift: (copy, { resource }) => copy.setMeta(resource, { [name]: value }),
       end: ({ resource, pair }) =>

@@ -1,9 +1,13 @@
 import { shellLine } from '../../../lib/os/processes/shell-line.js';
-import type { Correction } from '../../../lib/services/explain/correction.js';
+import { boothOption, type Correction } from '../../../lib/services/explain/correction.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 
-export const pcsCommand = (correction: Correction): string => `pcs ${pcsArguments(correction)}`;
+/** pcs grants tickets only through booth. */
+export const pcsCommand = (correction: Correction): string =>
+  correction.kind === 'grant' && correction.booth === undefined
+    ? shellLine(['crm_ticket', '--ticket', correction.ticket, '--grant', '--force'])
+    : `pcs ${pcsArguments(correction)}`;
 
 /** The command line for a correction, without the program name. */
 export const pcsArguments = (correction: Correction): string => shellLine(pcsWords(correction));
@@ -49,7 +53,7 @@ function pcsWords(correction: Correction): string[] {
     case 'start-nodes':
       return ['cluster', 'start', ...correction.nodes];
     case 'grant':
-      return ['booth', 'ticket', 'grant', correction.ticket];
+      return ['booth', 'ticket', 'grant', correction.ticket, ...boothOption('--name', correction.booth)];
   }
 }
 

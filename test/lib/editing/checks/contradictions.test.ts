@@ -64,3 +64,12 @@ t.test('near misses', async (t) => {
   t.ok(await run(...BASE, 'location l a rule 1: date spec hours=9-26', 'commit'));
   t.match(output(), /WARNING: .*hours=9-26 ends at 23/);
 });
+
+t.test("a partner's temporary ban only defers a move", async (t) => {
+  const cib = cibOf({ nodes: ['alpha', 'beta'], resources: '', options: { 'stonith-enabled': 'false' } });
+  const { run, output } = bench(t.testdir(), { cib, now: NOW });
+  await run(...BASE, 'colocation with inf: a b', 'location cli-ban-b-on-beta b -inf: beta', 'commit');
+  await run('location cli-prefer-a a inf: beta', 'commit');
+  t.match(output(), /WARNING: .*a cannot move to beta, because it must run with b, .* by cli-ban-b-on-beta/);
+  t.notMatch(output(), 'ERROR');
+});

@@ -42,6 +42,11 @@ const BLOCKED_STOP: Incident = {
 };
 const TICKET = { resources: x, constraints: '<rsc_ticket id="t" rsc="x" ticket="site"/>' };
 const REVOKED = { ...TICKET, status: '<tickets><ticket_state id="site" granted="false"/></tickets>' };
+const ticketState = (attributes: string): Incident => ({
+  ...TICKET,
+  status: `<tickets><ticket_state granted="false" ${attributes}/></tickets>`,
+});
+const OF_BOOTH = 'id="site" owner="0" expires="0" term="3"';
 const ban = (id: string, more = ''): string => `<rsc_location id="${id}" rsc="x" node="n1" score="-INFINITY"${more}/>`;
 
 const CASES: Readonly<Record<string, readonly [Incident, cause: string, fix: string | undefined]>> = {
@@ -101,6 +106,26 @@ const CASES: Readonly<Record<string, readonly [Incident, cause: string, fix: str
     'ticket site is not granted (constraint t)\n',
     'make sure that no other site has the ticket site, then run `crm --force site ticket grant site`',
   ],
+  "booth's ticket": [
+    ticketState(OF_BOOTH),
+    'ticket site is not granted',
+    'make sure that no other site has the ticket site, then run `booth grant site`',
+  ],
+  'the ticket of a named booth': [
+    ticketState(`${OF_BOOTH} booth-cfg-name="geo"`),
+    'ticket site is not granted',
+    'make sure that no other site has the ticket site, then run `booth grant -c geo site`',
+  ],
+  'a ticket that booth has not yet written': [
+    { ...TICKET, resources: `${x}<primitive id="b" class="ocf" provider="pacemaker" type="booth-site"/>` },
+    'has never had it',
+    'make sure that no other site has the ticket site, then run `booth grant site`',
+  ],
+  'a ticket that may be misspelt': [
+    ticketState('id="sites"'),
+    'has never had it',
+    'make sure that site is not a misspelling of sites, and that no other site has the ticket site, then run `crm --force site ticket grant site`',
+  ],
   'a ban of the configuration': [{ nodes: ['n1'], resources: x, constraints: ban('arbiter') }, 'arbiter', undefined],
   'an anti-colocation': [
     {
@@ -122,6 +147,21 @@ for (const [name, [incident, cause, fix]] of Object.entries(CASES))
     t.match(text, cause);
     t.equal(fixIn(text), fix, text);
   });
+
+t.test('pcs grants a ticket through booth only if booth manages it', async (t) => {
+  const commandFor = (incident: Incident) =>
+    explain(scheduled(incident), 'x', undefined, { commandOf: pcsCommand }).remedy?.command;
+  t.equal(commandFor(REVOKED), 'crm_ticket --ticket site --grant --force');
+  t.equal(commandFor(ticketState(`${OF_BOOTH} booth-cfg-name="geo"`)), 'pcs booth ticket grant site --name geo');
+});
+
+t.test('the full answer and the web UI name the repair too', async (t) => {
+  const changeFor = (incident: Incident) => explain(scheduled(incident), 'x').remedy?.change;
+  t.equal(
+    changeFor({ nodes: ['n1'], resources: x, constraints: ban('x-unfinished') }),
+    'give the copy x parameters of its own, then remove the location constraint x-unfinished',
+  );
+});
 
 t.test('a double run is ended by hand', async (t) => {
   const cib = incidentCib({
