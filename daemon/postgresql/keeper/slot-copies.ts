@@ -68,7 +68,9 @@ export class SlotCopies {
       replayed,
     });
     for (const name of plan.drop) await query(`SELECT pg_drop_replication_slot('${name}')`);
-    const kept = present.map(({ name }) => name).filter((name) => recorded.includes(name) && !plan.drop.includes(name));
+    // A slot that a consumer uses here is the node's own from now on, also while that consumer is away.
+    const idle = present.flatMap(({ name, isActive }) => (isActive ? [] : name));
+    const kept = idle.filter((name) => recorded.includes(name) && !plan.drop.includes(name));
     this.record([...kept, ...plan.create.map(({ name }) => name)]);
     const late: string[] = [];
     for (const slot of plan.create) if (!(await create(query, slot, size))) late.push(slot.name);
@@ -79,7 +81,7 @@ export class SlotCopies {
     this.problems = [
       ...lacking(late, 'it can copy them only when their consumers have caught up'),
       ...lacking(plan.crowded, 'raise max_replication_slots'),
-      ...lacking(plan.taken, 'drop its own slots with those names'),
+      ...lacking(plan.taken, 'it has its own with those names. Drop the unused ones, here or on the primary'),
     ];
   }
 }

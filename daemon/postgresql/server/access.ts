@@ -7,19 +7,21 @@ import type { Query } from './session.js';
 const REPLICATION_RULES = ['replication', 'postgres']
   .map((database) => `host ${database} ${ROLE} all scram-sha-256 # added by ocf:metronome:PostgreSQL\n`)
   .join('');
-const NAMES_ROLE = new RegExp(`^[^#\\n]*\\b${ROLE}\\b`);
+const NAMES_ROLE = new RegExp(`^[^#\\n]*\\b${ROLE}\\b`, 'm');
 
 const BEGIN = '# Begin of the parameter pg_hba of ocf:metronome:PostgreSQL: edits here are lost';
 const END = '# End of the parameter pg_hba';
+const FOR_AGENT = '# for the agent';
 const BLOCK = new RegExp(`^${BEGIN}\\n[^]*?^${END}\\n`, 'm');
 const RULE = /(?:"[^"\n]*"?|[^";\n])+/g;
 
 const ERRORS = 'SELECT line_number AS line, error FROM pg_hba_file_rules WHERE error IS NOT NULL';
 
-/** The first matching rule counts, so the agent's own access comes first. */
+/** The first matching rule counts, so the agent's own access precedes any rule that could match its session. */
 function blockOf(parameter: string, user: string): string {
   const rules = (parameter.match(RULE) ?? []).map((rule) => rule.trim()).filter((rule) => /^[^#]/.test(rule));
-  return rules.length > 0 ? [BEGIN, `local postgres "${user}" peer`, ...rules, END, ''].join('\n') : '';
+  const own = rules.every((rule) => rule.startsWith('host')) ? [] : [`local postgres "${user}" peer ${FOR_AGENT}`];
+  return rules.length > 0 ? [BEGIN, ...own, ...rules, END, ''].join('\n') : '';
 }
 
 /** Lets the other nodes log in, unless the file has rules for their role, and puts the block after those. */
@@ -31,7 +33,8 @@ function withBlock(text: string, block: string): string {
 }
 
 export class AccessRules {
-  private rejected: { readonly key: string; readonly error: string } | undefined;
+  /** Without a key, the block is tried again. */
+  private rejected: { readonly key?: string; readonly error: string } | undefined;
 
   constructor(private readonly user: string) {}
 
@@ -59,9 +62,11 @@ export class AccessRules {
       const error = await errorIn(put(block), query);
       if (error === undefined) accepted = block;
       else this.rejected = { key, error };
-    } finally {
-      put(accepted);
+    } catch (error) {
+      // A file that the user may not write must not hold up the reloads and slots on which replication depends.
+      this.rejected = { error: (error as Error).message };
     }
+    put(accepted);
     return readIfPresent(path) !== before;
   }
 
@@ -74,7 +79,8 @@ export class AccessRules {
 /** The first error in the block, without the words that it quotes, which can be a password. */
 async function errorIn(text: string, query: Query): Promise<string | undefined> {
   const lines = text.split('\n');
-  const beforeRules = lines.indexOf(BEGIN) + 2;
+  const first = lines.indexOf(BEGIN) + 1;
+  const beforeRules = lines[first]?.endsWith(FOR_AGENT) ? first + 1 : first;
   const errors = await query<{ line: number; error: string }>(ERRORS);
   const found = errors.find(({ line }) => line > beforeRules && line <= lines.indexOf(END));
   return found && `${found.error.replace(/ *[:"].*/s, '')} in rule ${found.line - beforeRules}`;

@@ -18,6 +18,8 @@ const ARCHIVE_TIMEOUT_MS = 300_000;
 const RETRY_MS = 5000;
 const MAX_MESSAGE_LENGTH = 200;
 const OUTPUT_TIMEOUT_MS = 100;
+/** The output goes into a node attribute, and each change of that aborts a transition. */
+const TIME_AND_PID = /\d{4}[-/]\d\d[-/]\d\d[ T][\d:.,]+Z? ?(?:\[\d+\] ?)?/g;
 const STATUS = 'archive_status';
 
 /**
@@ -36,7 +38,7 @@ async function runCommand(layout: Layout, command: string, name: string, path: s
     detached: true,
   });
   let output = '';
-  child.stderr.on('data', (text) => (output = (output + text).slice(-MAX_MESSAGE_LENGTH)));
+  child.stderr.on('data', (text) => (output = (output + text).replace(TIME_AND_PID, '').slice(-MAX_MESSAGE_LENGTH)));
   const closed = once(child.stderr, 'close').catch(() => {});
   const timer = setTimeout(() => child.pid && signal(-child.pid, 'SIGKILL'), timeoutMs);
   const [status] = await once(child, 'exit').finally(() => clearTimeout(timer));

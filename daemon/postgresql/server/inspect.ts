@@ -38,7 +38,8 @@ const QUERY = `SELECT
   (SELECT left(encode(sha256(textsend(string_agg(
       ROW(type, database, user_name, address, netmask, auth_method, options)::text, ' ' ORDER BY place))), 'hex'), 8)
     FROM (SELECT *, row_number() OVER () AS place FROM pg_hba_file_rules) rule
-    WHERE error IS NULL AND user_name <> '{${ROLE}}') AS access,
+    WHERE error IS NULL AND user_name <> '{${ROLE}}'
+      AND NOT (database = '{replication}' AND auth_method = 'reject')) AS access,
   ARRAY(SELECT name FROM pg_settings WHERE pending_restart AND source <> 'command line' ORDER BY 1) AS "pendingRestart",
   ARRAY(SELECT name FROM pg_settings WHERE name = ANY ($2) AND source = 'command line') AS "raisedLimits",
   CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() ELSE false END AS "isPaused",
@@ -54,7 +55,7 @@ const QUERY = `SELECT
 export interface Inspection {
   /** The digests of the values that are not PostgreSQL's defaults. */
   readonly settings: Readonly<Record<string, string>>;
-  /** The digest of the rules in pg_hba.conf, apart from those for replication between the nodes. */
+  /** The digest of the rules in pg_hba.conf, apart from the agent's, and those with which PAF's nodes reject themselves. */
   readonly access: string | null;
   readonly pendingRestart: readonly string[];
   /** The limits that its launch has set, in place of the configured ones. */

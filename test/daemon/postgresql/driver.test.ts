@@ -172,6 +172,7 @@ for (const [name, launch, segments, expected, error] of [
     const wal = join(root, 'data/pg_wal');
     t.equal(
       readdirSync(wal)
+        .sort()
         .map((file) => readFileSync(join(wal, file), 'latin1'))
         .join(' '),
       expected,
@@ -183,7 +184,7 @@ t.test("an archive command finds its file's mark, and its error is shown", async
   const { root, settings } = nodeWith(t, { 'data/PG_VERSION': '', 'data.metronome/unarchived/05': '' });
   const backlog = new Backlog(settings.layout);
   const mark = '$(dirname %p)/archive_status/%f.ready';
-  backlog.drain(async () => `test -e ${mark} && echo the repository is down >&2; false`);
+  backlog.drain(async () => `test -e ${mark} && echo 2027/01/31 12:00:00.123 [$$] the repository is down >&2; false`);
   await waitUntil(() => String(backlog.warnings()).includes('exit status'), 60_000);
   t.match(backlog.warnings(), [/lacks 05, .* exit status 1: the repository is down$/]);
   const again = new Backlog(settings.layout);

@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
 import { type LocalSlot, planCopies, type SlotFacts } from '../../../daemon/postgresql/core/slots.js';
+import { SlotCopies } from '../../../daemon/postgresql/keeper/slot-copies.js';
 import { AccessRules } from '../../../daemon/postgresql/server/access.js';
 import { environmentOf } from '../../../daemon/postgresql/server/environment.js';
 import type { Query } from '../../../daemon/postgresql/server/session.js';
@@ -37,16 +38,33 @@ t.test(
     const replication = ['replication', 'postgres'].map(
       (name) => `host ${name} metronome_replication all scram-sha-256`,
     );
-    const good = 'host all "a;b" all md5; host all all all reject';
+    const good = 'host all "a;b" all md5; local all all reject';
     const expected = [...replication, 'local postgres "postgres" peer', ...good.split('; '), ...own.split('\n')];
     t.same([await apply(good), await apply(good), rules()], [true, false, expected]);
     t.same([await apply('host a a all md5; host b b all trsut'), rules()], [false, expected]);
     t.match(access.warnings(), [/previous rules are in use: invalid method in rule 2$/]);
     writeFileSync(path, `${lines().join('\n')}\nhost c c all trsut`);
     t.same([await apply('host a a all md5'), access.warnings()], [true, []], "the node's own mistake is not the CIB's");
+    t.notOk(rules().includes('local postgres "postgres" peer'), "rules for TCP leave the node's local ones in force");
+    await apply('host a a all md5; local b b trsut');
+    t.match(access.warnings(), [/in rule 2$/]);
     t.same([await apply(''), rules()], [true, [...replication, ...own.split('\n'), 'host c c all trsut']]);
   },
 );
+
+t.test("the node's own rule for replication may be continued on a second line", async (t) => {
+  const path = join(t.testdir({ hba: 'host replication \\\n  metronome_replication 192.0.2.0/24 md5\n' }), 'hba');
+  t.equal(await new AccessRules('postgres').apply(path, '', 1, (async () => []) as Query), false);
+});
+
+t.test('rules that cannot be put in place are a warning, and are tried again', async (t) => {
+  const path = join(t.testdir({ hba: 'host replication metronome_replication all md5\n' }), 'hba');
+  const access = new AccessRules('postgres');
+  const apply = (query: () => Promise<unknown>) => access.apply(path, 'host a a all md5', 1, query as Query);
+  t.equal(await apply(() => Promise.reject(new Error('permission denied'))), false);
+  t.match(access.warnings(), [/previous rules are in use: permission denied/]);
+  t.same([await apply(async () => []), access.warnings()], [true, []]);
+});
 
 t.test("a server gets the variables of Debian's environment file", async (t) => {
   const root = t.testdir({ environment: "# A = 1\nB = simple # note\nc='it''s # here'\nPATH '/opt/bin'\n" });
@@ -91,3 +109,19 @@ for (const [name, [facts, expected]] of Object.entries(COPIES))
     );
     t.equal(steps.join(', '), expected);
   });
+
+t.test('a slot that a consumer has used on a standby is never dropped there', async (t) => {
+  const root = t.testdir({ 'data.metronome': { 'slots.json': '["copy","used"]' } });
+  const copies = new SlotCopies({ datadir: join(root, 'data'), bindir: '', config: '' });
+  const dropped: string[] = [];
+  const follow = (originals: LocalSlot[], isActive: boolean) => {
+    const query = async (sql: string) => {
+      dropped.push(...(/pg_drop_replication_slot\('(\w+)'/.exec(sql)?.slice(1) ?? []));
+      return [{ size: 10, free: 8, present: [slot('copy', 10), slot('used', 30, { isActive })] }];
+    };
+    return copies.follow(query as Query, originals, 2, 50);
+  };
+  await follow([slot('copy', 10), slot('used', 10)], true);
+  await follow([], false);
+  t.same(dropped, ['copy']);
+});
