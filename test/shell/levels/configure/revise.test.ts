@@ -61,7 +61,8 @@ t.test('an edit needs force to change the objects that its text does not show, a
     'delete clone c',
     'delete order o',
   ]);
-  t.equal(refused.said.match(/--force/g)?.length, 1, refused.said);
+  t.equal(refused.said.match(/--yes/g)?.length, 1, refused.said);
+  t.match(await staged(directory, ...CLONED, `--yes ${edit}`), { ok: true, shown: 'primitive new' });
   const replaced = await staged(directory, ...CLONED, `--force ${edit}`);
   t.notMatch(replaced.said, 'renamed');
   t.match(replaced.said, 'hanging clone:c deleted');
