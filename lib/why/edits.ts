@@ -39,13 +39,13 @@ function needsOf(resource: Resource): Resource[] {
 /** The services that can keep a subject down, the nearest first. A container comes before its members. */
 function relatedTo({ subject, accounts }: Question): Resource[] {
   const { cluster } = subject.resource;
-  const tops = new Set([topResource(subject.resource)]);
-  for (const top of tops) for (const need of [...within(top)].flatMap(needsOf)) tops.add(topResource(need));
+  const tops = new Set([outermost(subject.resource)]);
+  for (const top of tops) for (const need of [...within(top)].flatMap(needsOf)) tops.add(outermost(need));
   // The failures and bans of a dependant count for it too.
   const others = new Set(accounts.flatMap(({ contributions }) => contributions.flatMap(({ other }) => other ?? [])));
   const providers = cluster.nodes.flatMap(({ online, remote }) => (!online && (remote?.container ?? remote)) || []);
   for (const each of [...[...others].flatMap((id) => subjectNamed(cluster, id)?.resource ?? []), ...providers])
-    tops.add(topResource(each));
+    tops.add(outermost(each));
   return [...tops].flatMap((top) => [...within(top)]);
 }
 
@@ -58,9 +58,9 @@ const distinct = (edits: readonly Edit[]): Edit[] => [...new Map(edits.map((edit
 export function endsFor(question: Question, isStuck: boolean): Record<'routine' | 'others', Edit[]> {
   const { subject, node } = question;
   const { cluster } = subject.resource;
-  const top = topResource(subject.resource);
+  const top = outermost(subject.resource);
   const found = obstaclesIn(cluster, 'end', { nodes: cluster.nodes, resources: relatedTo(question) })
-    .filter((at) => !(isStuck && at.row.kind === 'target-role' && at.resource && topResource(at.resource) === top))
+    .filter((at) => !(isStuck && at.row.kind === 'target-role' && at.resource && outermost(at.resource) === top))
     .filter((at) => isStuck || node === undefined || (at.node?.name ?? node) === node);
   // An edit for the requested node changes less than one for all, and starting a node takes longest.
   const rank = (at: (typeof found)[number]): number =>

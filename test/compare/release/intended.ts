@@ -48,6 +48,13 @@ export const INTENDED: readonly Intended[] = [
     changes: /^stderr: \+WARNING: no fence device can fence [\w, ]+, so a failure there would block recovery$/,
   },
   {
+    reason:
+      'why prints no Fix line unless it has a fix, and begins with the word that the other views have for the state.',
+    line: /\bresource why\b/,
+    changes:
+      /^stdout: (?:-Fix: +no single change was found that would resolve this|[-+]\S+ is (?:not running|stopped), and no start is scheduled\.)$/,
+  },
+  {
     reason: 'A running cluster upgrades from 0.10.0, so the protocol of 0.9.0 is gone.',
     line: /\bmetronome --version\b/,
     changes: /^stdout: (?:-Build BUILD, protocol 5-6|\+Build BUILD, protocol 6-7), store format 2$/,

@@ -30,6 +30,6 @@ t.test('on Pacemaker, the commit names the resource that lacks the advice', asyn
 
 t.test('resources without a monitor are marked', async (t) => {
   const output = await outputOf(t, CLUSTER.replace(/<op id="vip-mon.*?>/, ''), 'get services', 'audit resources');
-  t.match(output, /^g\t.*\ta,b\ta$/m);
+  t.match(output, /^g\t.*\ta,b\ta\t-$/m);
   t.match(output, /WARNING: a crash of vip goes unnoticed/);
 });

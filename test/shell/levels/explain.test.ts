@@ -62,15 +62,15 @@ t.test('why advises starting a disabled fence device before confirming a lost no
     );
   const { run, output } = bench(t.testdir(), { cib, now: NOW });
   await run('resource why vip');
-  t.match(output(), 'Start the disabled fence device with `crm resource start power`, or power beta off');
+  t.match(output(), /Fix: +crm resource start power\n/);
 });
 
 t.test("why names only the lost node's own disabled fence device", async (t) => {
   const device = (node: string, role: string): string =>
     `<primitive id="power-${node}" class="stonith" type="fence_dummy">${pairs('instance_attributes', `p-${node}`, { pcmk_host_list: node })}${meta(`power-${node}`, { 'target-role': role })}</primitive>`;
   for (const [alpha, beta, advice] of [
-    ['Started', 'Stopped', '`crm resource start power-beta`'],
-    ['Stopped', 'Stopped', '`crm resource start power-beta`'],
+    ['Started', 'Stopped', /Fix: +crm resource start power-beta\n/],
+    ['Stopped', 'Stopped', /Fix: +crm resource start power-beta\n/],
     ['Stopped', 'Started', '`stonith_admin --history beta --verbose`'],
   ] as const) {
     const cib = UP.replace('name="stonith-enabled" value="false"', 'name="stonith-enabled" value="true"')
@@ -83,4 +83,11 @@ t.test("why names only the lost node's own disabled fence device", async (t) => 
     await run('resource why vip');
     t.match(output(), advice);
   }
+});
+
+t.test("why advises the start of a disabled bundle for the bundle's resource", async (t) => {
+  const bundle = `<bundle id="box"><podman image="image"/><network control-port="3121"/>${meta('box', { 'target-role': 'Stopped' })}<primitive id="boxed" class="ocf" provider="pacemaker" type="Dummy"/></bundle>`;
+  const { run, output } = bench(t.testdir(), { cib: UP.replace('<resources>', `<resources>${bundle}`), now: NOW });
+  await run('resource why boxed');
+  t.match(output(), /Fix: +crm resource start box\n/);
 });
