@@ -60,7 +60,7 @@ t.test("the node's own rule for replication may be continued on a second line", 
 t.test('rules that cannot be put in place are a warning, and are tried again', async (t) => {
   const path = join(t.testdir({ hba: 'host replication metronome_replication all md5\n' }), 'hba');
   const access = new AccessRules('postgres');
-  const apply = (query: () => Promise<unknown>) => access.apply(path, 'host a a all md5', 1, query as Query);
+  const apply = (query: (sql: string) => Promise<unknown>) => access.apply(path, 'host a a all md5', 1, query as Query);
   t.equal(await apply(() => Promise.reject(new Error('permission denied'))), false);
   t.match(access.warnings(), [/previous rules are in use: permission denied/]);
   t.same([await apply(async () => []), access.warnings()], [true, []]);
