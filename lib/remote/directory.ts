@@ -27,8 +27,10 @@ export function clusterDirectory(parent: string, identity: ClusterIdentity): str
   const record = `${JSON.stringify(identity)}\n`;
   // The host has chosen the name.
   const prefix = (identity.name ?? 'cluster').replace(/[^\w-]/g, '_').slice(0, 64);
-  const own = join(parent, `${prefix}-${createHash('sha256').update(record).digest('hex').slice(0, 16)}`);
+  let own = join(parent, `${prefix}-${createHash('sha256').update(record).digest('hex').slice(0, 16)}`);
   const known = [own, ...listDirectory(parent).map((name) => join(parent, name))];
+  // Another cluster may have begun with this identity.
+  while (readIfReadable(recordFile(own)) !== undefined) own += '+';
   const directory = known.find((each) => belongsTo(each, identity)) ?? own;
   if (readIfReadable(recordFile(directory)) !== record)
     onFile(directory, () => {

@@ -27,6 +27,14 @@ for (const [name, before, after, isSame] of CASES)
     t.equal(clusterDirectory(parent, before) === clusterDirectory(parent, after), isSame);
   });
 
+t.test('a new cluster on the first nodes of another gets its own directory', async (t) => {
+  const parent = t.testdir();
+  const first = clusterDirectory(parent, cluster('12'));
+  for (const nodes of ['1234', '34']) t.equal(clusterDirectory(parent, cluster(nodes)), first);
+  t.not(clusterDirectory(parent, cluster('12')), first);
+  t.equal(clusterDirectory(parent, cluster('34')), first);
+});
+
 t.test('it is private, and its name is no path', async (t) => {
   const parent = t.testdir();
   const directory = clusterDirectory(parent, cluster('1', '../../x'));
