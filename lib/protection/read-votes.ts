@@ -4,12 +4,12 @@ import type { Node } from '../../cib/cluster/model/node.js';
 import { snapshotIn } from '../../cib/document/snapshot.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { Administration, VoteReader } from '../clients/membership/administration.js';
+import type { VoteReader } from '../clients/membership/administration.js';
 import { deviceAlgorithmOf, QUORUM_VOTES, type QuorumVotes, tieBreakersOf } from '../corosync/votes.js';
 import { tryParseJson } from '../os/json.js';
 import { fits } from '../shape/check.js';
 
-export type Engine = Pick<Administration, 'self' | 'get' | 'keys' | 'votes' | 'quorum'>;
+export type Engine = Omit<VoteReader, 'links' | 'close'>;
 export type Member = Pick<Node, 'id' | 'name'>;
 
 /** The votes in a snapshot. */
@@ -25,10 +25,7 @@ export function savedVotes(cib: Element): QuorumVotes | undefined {
  * Reads the current votes. Ignores the engine's quorate flag, which can be stale from a reload until the next
  * membership change.
  */
-export async function quorumVotes(
-  engine: Omit<VoteReader, 'close'>,
-  nodes: readonly Member[],
-): Promise<QuorumVotes | undefined> {
+export async function quorumVotes(engine: Engine, nodes: readonly Member[]): Promise<QuorumVotes | undefined> {
   const own = await engine.votes(engine.self);
   if (!own) return undefined;
   const { members } = await engine.quorum();

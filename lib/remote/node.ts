@@ -12,7 +12,7 @@ import { filesScript } from './files.js';
 import { type ClusterIdentity, identityOf, isSameCluster } from './identity.js';
 import { Link } from './link.js';
 import { startThrough } from './program.js';
-import type { Destination, LoginKind } from './ssh.js';
+import { type Destination, isDeniedLogin, type LoginKind } from './ssh.js';
 import { type Survey, survey, USER_KEY } from './survey.js';
 
 interface Login {
@@ -53,6 +53,8 @@ export class RemoteNode implements ClusterNode, RemoteAccess {
   private ownDirectory: string | undefined;
   private createdKey: string | undefined;
   private isClosed = false;
+  /** Hosts block an address or an account after repeated denials, so then only a command logs in. */
+  private isDenied = false;
 
   private constructor(
     readonly target: Destination,
@@ -116,7 +118,12 @@ export class RemoteNode implements ClusterNode, RemoteAccess {
       if (!this.survey.runsMetronome || link.relay) return;
       link.close();
     }
-    const login = await logIn(this.target, kind, this.env);
+    if (this.isDenied && kind === 'background') return;
+    const login = await logIn(this.target, kind, this.env).catch((error) => {
+      this.isDenied ||= isDeniedLogin(error);
+      throw error;
+    });
+    this.isDenied = false;
     const isSame = isSameCluster(this.identity, identityOf(login.survey));
     if (this.isClosed || !isSame) login.link.close();
     else this.login = login;

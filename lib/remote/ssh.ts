@@ -40,6 +40,11 @@ exec ssh $session "$@"`;
 
 const MAX_DIAGNOSTICS = 4096;
 
+/** Whether sshd or sudo has rejected the credentials of a login. */
+export const isDeniedLogin = (error: unknown): boolean =>
+  error instanceof CibError &&
+  /^cannot log in to .*(?:Permission denied|authentication failures|sudo: )/.test(error.message);
+
 /** @param closed is called once, with the reason */
 export function startSsh(
   { host, usesSudo }: Destination,

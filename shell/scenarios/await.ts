@@ -3,6 +3,7 @@ import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { CibError, type ErrorCode } from '../../cib/result/error.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
 import { Configuration } from '../../lib/editing/workspace.js';
+import { clusterNode } from '../../lib/os/cluster-node.js';
 import { waitingText } from '../../lib/os/progress.js';
 import { joinFailure, liveFailure } from '../../lib/scenarios/live-status.js';
 import { presentFailure } from '../../lib/scenarios/present.js';
@@ -48,6 +49,8 @@ export async function awaitExpectation(
       return unmet && { ...unmet, hasWaited: timeoutMs > 0 && (await session.cib()).backend === 'live' };
     } catch (error) {
       if (!isTransient(error) || remainingMs() <= 0) throw error;
+      // With --host, a line has only one connection.
+      if (clusterNode.remote && (await import('../remote/line.js')).isUnreachable()) throw error;
     }
     waiter.progress?.(waitingText(timeoutMs - remainingMs(), 'the cluster is not running on this node'));
     await session.sleep(Math.min(RECONNECT_INTERVAL_MS, remainingMs())).finally(() => waiter.progress?.(''));

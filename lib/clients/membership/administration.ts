@@ -93,9 +93,9 @@ export interface Administration {
 }
 
 /** The part of `Administration` that predictions need. */
-export interface VoteReader extends Pick<Administration, 'self' | 'get' | 'close'> {
+export interface VoteReader extends Pick<Administration, 'self' | 'get' | 'keys' | 'links' | 'close'> {
   quorum(): Promise<Pick<QuorumStatus, 'members'>>;
-  votes(node: number): Promise<Pick<Votes, 'votes' | 'highestExpected' | 'total' | 'flags'> | undefined>;
+  votes(node: number): Promise<Pick<Votes, 'votes' | 'highestExpected' | 'total' | 'flags' | 'device'> | undefined>;
 }
 
 /** Space-separated IDs of the nodes whose packets the embedded engine drops. Labs simulate splits with it. */

@@ -14,7 +14,7 @@ import { unitState } from '../../agents/boot.js';
 import { agentFile, unitFile } from '../../agents/list.js';
 import { connectFencer } from '../../clients/fencer/live.js';
 import { connectLauncher } from '../../clients/launcher/launcher.js';
-import { openAdministration } from '../../clients/membership/open.js';
+import { openVoteReader } from '../../clients/membership/open.js';
 import { findPacemaker } from '../../clients/pacemaker/commands.js';
 import { readSbd } from '../../clients/sbd/node.js';
 import { readSettings, settingOf } from '../../clients/sbd/sysconfig.js';
@@ -102,7 +102,7 @@ export async function localFacts(context: SetupContext, cluster: Cluster, node: 
 }
 
 async function queryMembership({ env }: SetupContext, cluster: Cluster): Promise<MembershipFacts> {
-  return withClient(openAdministration(env, 'crm'), async (engine) => {
+  return withClient(openVoteReader(env, 'crm'), async (engine) => {
     const facts = await membershipFacts(engine, membersOf(cluster));
     const isCorosync = facts.hasSingleLink !== undefined;
     const disconnected = isCorosync ? await disconnectedLinks(engine, membersOf(cluster)) : undefined;

@@ -2,7 +2,7 @@
 
 import { DEVICE_SYNC } from '../../../cib/options/watchdog.js';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
-import type { Administration } from '../../clients/membership/administration.js';
+import type { VoteReader } from '../../clients/membership/administration.js';
 import { totemSettings } from '../../corosync/totem-settings.js';
 import { hasQuorum, type QuorumVotes } from '../../corosync/votes.js';
 import { type Engine, type Member, quorumVotes } from '../../protection/read-votes.js';
@@ -44,7 +44,7 @@ export async function membershipFacts(engine: Engine, nodes: readonly Member[]):
   };
 }
 
-export async function disconnectedLinks(engine: Administration, nodes: readonly Member[]): Promise<PeerLink[]> {
+export async function disconnectedLinks(engine: VoteReader, nodes: readonly Member[]): Promise<PeerLink[]> {
   const found: PeerLink[] = [];
   for (const { id, name: peer } of nodes.filter(({ id }) => Number(id) !== engine.self)) {
     // The CIB can have a node that Corosync does not know.

@@ -1,4 +1,4 @@
-/** Reads the votes with Corosync's tools, for a node whose libraries this process cannot load. */
+/** Reads the votes and timeouts with Corosync's tools, for a node whose libraries this process cannot load. */
 import { CibError } from '../../../../cib/result/error.js';
 import { parseLeniently } from '../../../corosync/document.js';
 import { parseQuorumStatus } from '../../../corosync/tally.js';
@@ -7,6 +7,8 @@ import { runOnNode } from '../../../os/processes/node-program.js';
 import type { MapType, QuorumFlag, VoteReader } from '../administration.js';
 
 const TIMEOUT_MS = 5000;
+/** Not all of `totem`, which can hold the cluster's key. */
+const PREFIXES = ['quorum.', 'totem.token', 'runtime.config.totem.', 'nodelist.'];
 
 const outputOf = async (file: string, ...args: string[]): Promise<string> =>
   (await runOnNode(file, args, { env: {}, timeout: TIMEOUT_MS })).stdout;
@@ -15,7 +17,7 @@ const outputOf = async (file: string, ...args: string[]): Promise<string> =>
 export async function readVotesWithTools(): Promise<VoteReader> {
   const [status, map] = await Promise.all([
     outputOf('corosync-quorumtool', '-p', '-s', '-i'),
-    outputOf('corosync-cmapctl', 'quorum.'),
+    outputOf('corosync-cmapctl', ...PREFIXES),
   ]);
   const view = parseQuorumStatus(status, parseLeniently(undefined));
   if (!view) throw new CibError('ENOTCONN');
@@ -34,6 +36,8 @@ export async function readVotesWithTools(): Promise<VoteReader> {
       const [, , type, value] = values.find(([, name]) => name === key) ?? [];
       return value === undefined ? undefined : { type: type as MapType, value };
     },
+    keys: async (prefix) => values.flatMap(([, name = '']) => (name.startsWith(prefix) ? [name] : [])).sort(),
+    links: () => Promise.reject(new CibError('ENOTSUP', "cannot read Corosync's links with --host")),
     close() {},
   };
 }
