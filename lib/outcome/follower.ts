@@ -50,7 +50,7 @@ export interface FollowerContext extends Waiter, Pick<Daemons, 'attributes'> {
 }
 
 /** When to stop waiting. */
-export interface Ending {
+export interface WaitLimits {
   /** Whether to stop although actions are due. */
   givesUp(cluster: Cluster): boolean;
   /** Whether the actions of a primitive are awaited. */
@@ -98,7 +98,7 @@ export class Follower {
     const { expected, log, context } = this;
     const declared = new Set(this.written.declared);
     const earlier = new Set(runningOperations(expected.before).map(({ sent }) => sent.id));
-    const ending: Ending = {
+    const ending: WaitLimits = {
       givesUp(cluster) {
         if (context.isInterrupted?.()) return true;
         const { failures } = attribute(expected, log.results, cluster);
@@ -127,7 +127,7 @@ export class Follower {
   }
 
   /** @throws WaitTimeout, or another CibError if the connection is lost */
-  wait({ givesUp, awaits, graceMs }: Ending, timeoutMs = this.context.timeoutMs): Promise<Cluster> {
+  wait({ givesUp, awaits, graceMs }: WaitLimits, timeoutMs = this.context.timeoutMs): Promise<Cluster> {
     const { log, context } = this;
     this.showResults();
     const quiet = new Stopwatch(context);

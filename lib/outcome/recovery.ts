@@ -82,7 +82,7 @@ export async function followRecovery(
     });
     problems.push(...outageLines(outagesIn(cluster)));
     problems.push(...outageLines(await stillDownAmong(follower, untouched)));
-    remarks.push(...remainsOf(expected.before, cluster, failures(true), affected()));
+    remarks.push(...differencesAfterRecovery(expected.before, cluster, failures(true), affected()));
   } catch (error) {
     problems.push(...linesOf(error));
   }
@@ -120,7 +120,7 @@ async function stillDownAmong(follower: Follower, ids: ReadonlySet<string>): Pro
 }
 
 /** How a recovered cluster differs from the one before the change. */
-function remainsOf(
+function differencesAfterRecovery(
   before: Cluster,
   cluster: Cluster,
   caused: OperationRecord[],

@@ -28,7 +28,7 @@ import type { Checks } from './soak.js';
 import { verdictOf } from './verdict.js';
 
 /** The trial has ended, or another process has claimed it. */
-const TAKEN: ReadonlySet<CibError['code']> = new Set(['ENXIO', 'ETIME', 'EALREADY'] as const);
+const ALREADY_ENDED: ReadonlySet<CibError['code']> = new Set(['ENXIO', 'ETIME', 'EALREADY'] as const);
 const MAX_CONFIRMATIONS = 3;
 
 /** @returns why a change's outcome cannot decide its trial, if so */
@@ -119,8 +119,8 @@ async function endTrial(follower: Follower, rollback: Rollback, outcome: Outcome
       if (!(error instanceof CibError)) throw error;
       // The members have changed, so the confirmation may or may not have arrived.
       if (error.code === 'ECOMM' && hasWorked(outcome) && attempt < MAX_CONFIRMATIONS) continue;
-      const trial = TAKEN.has(error.code) ? await pendingTrial(client) : undefined;
-      if (!TAKEN.has(error.code) || (trial?.revision === revision && trial.stage !== 'reverting')) throw error;
+      const trial = ALREADY_ENDED.has(error.code) ? await pendingTrial(client) : undefined;
+      if (!ALREADY_ENDED.has(error.code) || (trial?.revision === revision && trial.stage !== 'reverting')) throw error;
       await waitUntil(client, follower.context, async () => (await pendingTrial(client))?.revision !== revision);
     }
   }

@@ -14,7 +14,7 @@ export async function verdictOf(follower: Follower, checks: Checks, trial?: Tria
     const leftMs = deadline && Math.max(1, deadline - context.now().getTime());
     return follower.follow(leftMs && Math.min(leftMs, context.timeoutMs || leftMs), trial !== undefined);
   };
-  const overruled = ({ outages: _, ...outcome }: Outcome, verdict: Outcome['verdict'], problem: string): Outcome => ({
+  const withVerdict = ({ outages: _, ...outcome }: Outcome, verdict: Outcome['verdict'], problem: string): Outcome => ({
     ...outcome,
     verdict,
     problems: [problem, ...outcome.problems],
@@ -26,15 +26,15 @@ export async function verdictOf(follower: Follower, checks: Checks, trial?: Tria
     try {
       const problem = await soak(follower, checks, trial);
       outcome = await follow(trial?.deadlines?.verdict);
-      if (problem) outcome = overruled(outcome, problem.verdict, problem.text);
-      else if (soakMs > 0 && hasWorked(outcome)) outcome = withRelapses(outcome, follower.written.declared);
+      if (problem) outcome = withVerdict(outcome, problem.verdict, problem.text);
+      else if (soakMs > 0 && hasWorked(outcome)) outcome = withSoakFailures(outcome, follower.written.declared);
     } catch (error) {
       if (!(error instanceof CibError)) throw error;
-      outcome = overruled(outcome, 'unknown', `cannot read the cluster's state: ${error.message}`);
+      outcome = withVerdict(outcome, 'unknown', `cannot read the cluster's state: ${error.message}`);
     }
   }
   if (!context.isInterrupted?.() || outcome.failures.length > 0) return outcome;
-  return overruled({ ...outcome, problems: [], deviations: [] }, 'unknown', 'the command was interrupted');
+  return withVerdict({ ...outcome, problems: [], deviations: [] }, 'unknown', 'the command was interrupted');
 }
 
 /** The verdict for a command that has waited until the whole cluster is idle. */
@@ -45,7 +45,7 @@ export async function verdictAt(follower: Follower, cluster: Cluster, isTimeout 
 }
 
 /** A resource of the command's files that was failing before, and fails during the soak, has an outage of its own. */
-function withRelapses(outcome: Outcome, declared: readonly string[] = []): Outcome {
+function withSoakFailures(outcome: Outcome, declared: readonly string[] = []): Outcome {
   const failures = outcome.unrelatedFailures.filter(({ resource }) => declared.includes(resource));
   if (failures.length === 0) return outcome;
   const outages = [...new Set([...(outcome.outages ?? []), ...failures.map(({ resource }) => resource)])];

@@ -6,7 +6,7 @@ import type { Contribution } from '../../../cib/cluster/model/score-trace.js';
 import { hostOf } from '../../../cib/cluster/placement/instances.js';
 import { addScores, INFINITY_SCORE } from '../../../cib/number/score.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import { ailmentsOf } from '../obstacles/nodes.js';
+import { healthProblemsOf } from '../obstacles/nodes.js';
 import { obstaclesIn } from '../obstacles/table.js';
 import type { NodeAccount, Part } from './explanation.js';
 import { banText } from './failure.js';
@@ -115,7 +115,7 @@ function textOf(contribution: Contribution): string {
     case 'location':
       return `location constraint ${contribution.constraint ?? id}${ruleFacts(resource.cluster, id ?? '', node)}`;
     case 'health':
-      return `node health (${[id, ...ailmentsOf(resource.cluster, node).flatMap((each) => (each.score < 0 ? each.setting : []))].join('; ')})`;
+      return `node health (${[id, ...healthProblemsOf(resource.cluster, node).flatMap((each) => (each.score < 0 ? each.setting : []))].join('; ')})`;
     case 'stickiness':
       return `stickiness on ${detail ?? 'the current node'}`;
     case 'failure':

@@ -111,13 +111,13 @@ const FATAL = row('resource', ({ resource }) => fatalBansOf(resource), {
 });
 
 /** The resources whose failure has put a node in standby. */
-const culpritsOn = ({ cluster, node }: { cluster: Resource['cluster']; node: Node }) =>
+const causesOfStandby = ({ cluster, node }: { cluster: Resource['cluster']; node: Node }) =>
   cluster.failedOperations.flatMap((entry) => {
     const failed = entry.get('uname') === node.name ? findResource(cluster, entry.get('rsc-id') ?? '') : undefined;
     return isPrimitive(failed) && policyOf(failed, node, entry).onFail === 'standby' ? { failed } : [];
   });
 
-const FAILED_STANDBY = row('node', (place) => place.node.standbyOnFail && culpritsOn(place), {
+const FAILED_STANDBY = row('node', (place) => place.node.standbyOnFail && causesOfStandby(place), {
   kind: 'node',
   settings: ['on-fail'],
   state: ({ failed }) => `in standby after a failure of ${idOf(failed)} (on-fail=standby)`,

@@ -38,7 +38,7 @@ const SHUTDOWN = row('node', ({ node }) => node.shutdown && node.online, {
 });
 
 /** The health attributes that lower a node's score, or are yellow. */
-export const ailmentsOf = ({ options }: Cluster, { attributes }: Node) =>
+export const healthProblemsOf = ({ options }: Cluster, { attributes }: Node) =>
   [...attributes].flatMap(([name, value]) => {
     if (options.healthStrategy === 'none' || !name.startsWith('#health')) return [];
     const score = parseScore(value, options.healthScores) ?? 0;
@@ -56,7 +56,7 @@ function recoveryOf({ cib }: Cluster, node: Node, name: string): Edit {
   return together([...allowances, { ...repair, corrections }]);
 }
 
-const HEALTH = row('node', ({ cluster, node }) => ailmentsOf(cluster, node), {
+const HEALTH = row('node', ({ cluster, node }) => healthProblemsOf(cluster, node), {
   kind: 'health',
   settings: ['#health', 'node-health-strategy', 'node-health-green', 'node-health-yellow', 'node-health-red'],
   finding({ node, name, setting, reading, score }) {
