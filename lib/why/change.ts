@@ -1,8 +1,10 @@
 /** What the journal adds to an explanation: the commit that triggered an outage, and the authors of its obstacles. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { RESOURCES_AND_TEMPLATES } from '../../cib/document/elements.js';
 import { maskedValue } from '../../cib/options/secrets.js';
 import { ignoreCibError } from '../../cib/result/error.js';
+import { resourceView } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
 import { serialize } from '../../cib/xml/serialize.js';
 import { blame, type Journal, type PastChange, pastChanges, revisionOf, undoEdits } from '../editing/journal.js';
@@ -77,7 +79,7 @@ const hasOtherParameters = ({ element, earlier }: ObjectChange): boolean =>
 const isProtection = ({ change, element }: ObjectChange): boolean =>
   change !== 'delete' &&
   (/^(?:rsc_(?:location|colocation|order|ticket)|cluster_property_set|fencing-)/.test(element.name) ||
-    element.get('class') === 'stonith');
+    (RESOURCES_AND_TEMPLATES.has(element.name) && resourceView(element).isFenceDevice));
 
 /** @throws CibError if `cib undo` would refuse it, as after a later change of the same value */
 async function undoOf(subject: Subject, journal: Journal, { entry }: PastChange): Promise<Remedy | undefined> {

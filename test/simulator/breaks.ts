@@ -416,9 +416,9 @@ export const BREAKS: readonly Break[] = [
     name: 'a stall counts as the silence of all fencers',
     story: 'stack',
     scenario: 'fencing a live node succeeds with a token of 30 s',
-    file: 'daemon/fencer/core.js',
-    from: 'get heartbeatDeadline() {',
-    to: 'get heartbeatDeadline() { if (this.delivery.isHeartbeatInFlight) return this.peers.deadline;',
+    file: 'daemon/fencer/heartbeat.js',
+    from: 'get deadline() {',
+    to: 'get deadline() { if (this.delivery.isHeartbeatInFlight) return this.fencer.peers.deadline;',
     violation: /the request succeeds/,
   },
   {
@@ -455,7 +455,7 @@ export const BREAKS: readonly Break[] = [
     file: 'daemon/fencer/operation.js',
     from: 'this.hasLostQuorum && ',
     to: 'false && ',
-    also: [{ file: 'daemon/fencer/core.js', from: 'this.interrupted.includes(operation)', to: 'false' }],
+    also: [{ file: 'daemon/fencer/heartbeat.js', from: 'this.interrupted.includes(operation)', to: 'false' }],
     violation: /the new boot keeps running/,
   },
   {

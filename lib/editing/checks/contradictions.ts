@@ -22,8 +22,9 @@ function expand(workspace: Workspace, id: string): string[] {
 function unitOf(workspace: Workspace, id: string): Element | undefined {
   const element = workspace.findResource(id)?.element;
   if (!element || !RESOURCES.has(element.name)) return undefined;
-  const group = resourceView(element).parent;
-  return group?.kind === 'group' && booleanValue(group.meta.usual('collocated')) !== false ? group.element : element;
+  const { parent } = resourceView(element);
+  const isInGroup = parent && !parent.isClone && !parent.isBundle;
+  return isInGroup && booleanValue(parent.meta.usual('collocated')) !== false ? parent.element : element;
 }
 
 /** The pairs with this score. A chain keeps its ends together too, unless it leads through a clone. */

@@ -92,7 +92,6 @@ for (const lines of [
   ['resource ban db n1', 'resource ban db n2'],
   ['configure property stop-all-resources=true'],
   ['configure set copies.meta.clone-max 0'],
-  ['configure rsc_ticket held site: db'],
   ['configure location night db rule -inf: date lt 2999-01-01'],
   ['node standby n2', 'configure location off db -inf: n1'],
   ['configure rename db base'],
@@ -102,6 +101,14 @@ for (const lines of [
     for (const line of lines)
       t.match(await cluster.run(`crm -F --follow ${line}`), { status: 0, output: /went as planned/ }, line);
   });
+
+t.test('a ticket that the cluster has never had is no reason to stop a running service', async (t) => {
+  const { cluster } = await site(t);
+  t.match(await cluster.run('crm -F --follow configure rsc_ticket held site: db'), {
+    status: 3,
+    output: /not running: db/,
+  });
+});
 
 for (const rule of ['not_defined pingdd or date lt 2000-01-01', 'date gt 2000-01-01'])
   t.test(`the rule ${rule} never ends`, async (t) => {

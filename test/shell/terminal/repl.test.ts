@@ -79,7 +79,7 @@ t.test('a backslash continues the line', async (t) => {
     ['> ', `Dummy${ENTER}`],
     ['crm(live/host)# ', CTRL_D],
   ]);
-  t.same(typed, ['configure primitive d  Dummy']);
+  t.same(typed, ['configure primitive d Dummy']);
   t.match(on.saved(), /id="d"/);
 });
 
@@ -161,7 +161,7 @@ t.test('a pasted block stops at its first error', async (t) => {
     [/none.*configure# /s, `quit${ENTER}`],
     ['pending', `no${ENTER}`],
   ]);
-  t.same(typed, ['configure', 'primitive d  Dummy', 'order o d none', 'quit']);
+  t.same(typed, ['configure', 'primitive d Dummy', 'order o d none', 'quit']);
   t.match(on.output(), 'WARNING: 2 pasted lines were not run\n');
   t.equal(on.saved(), SMALL);
 });

@@ -187,7 +187,7 @@ t.test('resource relations', async (t) => {
 
 t.test('why a resource does not run', async (t) => {
   await pcs('resource create a Plain --disabled');
-  t.match(await pcs('resource why a'), { code: 0, stdout: /^a is not running[\s\S]*target-role of a is Stopped/ });
+  t.match(await pcs('resource why a'), { code: 0, stdout: /^a is stopped[\s\S]*target-role of a is Stopped/ });
 });
 
 t.test('an agent as JSON has its reloadable parameters and check levels', async (t) => {
