@@ -56,6 +56,11 @@ function lacksUnder({ id, resource: { cluster }, nodes }: Location): Lack[] {
 function supply({ resource: { cluster } }: Location, { node, name, value }: Lack): Edit {
   const apply: Edit['apply'] = (copy) => copy.setAttribute(copy.nodeState(node.name, node.id), name, value);
   const agent = agentSetting(primitivesOf(cluster), name, node);
+  if (agent?.target && !node.attributes.has(name))
+    return byHand(
+      `wait until ${idOf(agent.primitive)} has set ${name} on ${node.name}, or find out why it does not`,
+      apply,
+    );
   if (agent?.target)
     return byHand(
       `restore the connection from ${node.name} to ${agent.target}, which ${idOf(agent.primitive)} tests`,

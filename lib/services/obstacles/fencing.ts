@@ -1,10 +1,16 @@
 /** Quorum and fencing, without which the cluster recovers nothing. */
 
 import { canFence } from '../../../cib/cluster/fence.js';
-import { devicesFor } from '../../../cib/cluster/fence-targets.js';
+import {
+  devicesFor,
+  type TargetProblem,
+  targetProblem,
+  targetProblemText,
+} from '../../../cib/cluster/fence-targets.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { lacksQuorum } from '../../../cib/cluster/quorum.js';
+import { configuredPrimitives } from '../../../cib/view/view.js';
 import { fencingPlan, canFence as isFeasible, whyImpossible } from '../../protection/fencing-plan.js';
 import { fencerOn, membersOf } from '../../protection/protection.js';
 import { afterRepair, byHand, type Edit, setMeta, startNodes } from './edits.js';
@@ -16,16 +22,25 @@ const QUORUM = row('cluster', ({ cluster }) => lacksQuorum(cluster), {
   text: ({ cluster }) => `the cluster has no quorum (no-quorum-policy=${cluster.options.noQuorumPolicy})`,
   end({ cluster }) {
     const offline = membersOf(cluster).filter(({ online }) => !online);
-    const lost = offline.flatMap(({ unclean, name }) => (unclean ? name : []));
-    const repair = lost.length > 0 && `boot ${lost.join(', ')}, or repair the network`;
+    // A node that was fenced before the loss of quorum may be off too.
+    const names = offline.map(({ name }) => name).join(', ');
+    const repair = offline.some(({ unclean }) => unclean) && `boot ${names}, or repair the network`;
     return offline.length > 0 && afterRepair(repair, startNodes(offline, true));
   },
 });
 
+/** The first device that counts as none, because it cannot select its target. */
+const untargetedIn = ({ cib }: Cluster): TargetProblem | undefined =>
+  configuredPrimitives(cib).flatMap((each) => (each.isFenceDevice && targetProblem(cib, each)) || [])[0];
+
 const NO_DEVICE = row('cluster', ({ cluster }) => cluster.options.fencingEnabled && !cluster.haveFencing, {
   kind: 'no-fencing-device',
   settings: ['fencing-enabled'],
-  text: () => 'fencing is enabled, but no fencing device is configured: nothing is started, stopped or moved',
+  text({ cluster }) {
+    const problem = untargetedIn(cluster);
+    const lack = problem ? targetProblemText(problem) : 'no fencing device is configured';
+    return `fencing is enabled, but ${lack}: nothing is started, stopped or moved`;
+  },
   // The copy only shows what would run. No command disables fencing.
   end: () => byHand('configure a fence device for each node', (copy) => copy.setOption('fencing-enabled', 'false')),
 });

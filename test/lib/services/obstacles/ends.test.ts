@@ -61,6 +61,11 @@ const CASES: Readonly<Record<string, readonly [Incident, cause: string, fix: str
     'here pingd=0, set by gw, which tests 192.0.2.1',
     'restore the connection from n1 to 192.0.2.1, which gw tests; then x would run on n1',
   ],
+  'a ping that has no result yet': [
+    { nodes: ['n1'], resources: x + ping(), constraints: CONNECTED, active: { gw: 'n1' } },
+    'pingd is not set by gw',
+    'wait until gw has set pingd on n1, or find out why it does not; then x would run on n1',
+  ],
   'a stopped ping': [
     { nodes: ['n1'], resources: x + ping(meta('pings', { 'target-role': 'Stopped' })), constraints: CONNECTED },
     'pingd is not set by gw',
@@ -147,6 +152,16 @@ for (const [name, [incident, cause, fix]] of Object.entries(CASES))
     t.match(text, cause);
     t.equal(fixIn(text), fix, text);
   });
+
+t.test('a device that cannot select its target is named', async (t) => {
+  const resources = x + device('n1 n2 n3').replace('fence_lab', 'fence_ipmilan');
+  const { cib } = scheduled({ resources, options: LOST.options });
+  const cluster = schedule(cib, { now: 1000 * NOW, safeguards: true, explain: true });
+  t.match(
+    briefText(explain(cluster, 'x'), 1000 * NOW),
+    'but power switches one machine whichever node is to be fenced',
+  );
+});
 
 t.test('pcs grants a ticket through booth only if booth manages it', async (t) => {
   const commandFor = (incident: Incident) =>
