@@ -8,8 +8,8 @@ import { dirname } from 'node:path';
 import { nameOf } from './selection.mjs';
 import { SUITES } from './suites.mjs';
 
-/** Matches a file that runs itself again, waits on a terminal, or does work before its tests begin. */
-const NEEDS_OWN_PROCESS = /from '.*\/(?:namespace|pty)\.js'|^const .* = await /m;
+/** Matches a file that runs itself again, waits on a terminal, logs in to a host, or does work before its tests begin. */
+const NEEDS_OWN_PROCESS = /from '.*\/(?:namespace|pty|remote\/start)\.js'|^const .* = await /m;
 /** Directories whose files each have a process, except in `npm test`, where the simulations run few seeds. */
 const UNSHARED = new Set(['integration/docs', 'integration/simulator', 'long', 'simulator', 'system']);
 /** A directory that takes longer is divided, so that more processors and shards can share it. */
