@@ -1,7 +1,7 @@
 /** The actions that the cluster's safeguards are blocking, each with the command that releases it. */
 import { describeRefusal, describeWait, type PeerWait, readRefusals, readWaits } from '../document/blocks.js';
 import { withoutInstance } from './find.js';
-import { holdOf, releaseText } from './held-nodes.js';
+import { heldOutText, releaseText } from './held-nodes.js';
 import { awaitedOperations, describeOperation } from './history/in-flight.js';
 import { isProbeEntry, mayBeActive } from './history/operation.js';
 import { currentRole } from './kinds/status.js';
@@ -85,8 +85,8 @@ function* fencedBoots({ nodes }: Cluster): IterableIterator<Block> {
 
 function* heldNodes(cluster: Cluster): IterableIterator<Block> {
   for (const node of cluster.nodes) {
-    const hold = holdOf(cluster, node);
-    if (hold) yield { kind: 'held-node', text: `${node.name} ${hold}`, release: releaseText(node) };
+    const heldOut = heldOutText(cluster, node);
+    if (heldOut) yield { kind: 'held-node', text: `${node.name} ${heldOut}`, release: releaseText(node) };
   }
 }
 

@@ -11,7 +11,7 @@ export function hasLoopLimit({ cib, nodes, run }: Cluster): boolean {
 }
 
 /** Why a node is held, as a predicate for its name. Undefined if it is not held. */
-export function holdOf({ cib }: Cluster, node: Node): string | undefined {
+export function heldOutText({ cib }: Cluster, node: Node): string | undefined {
   if (node.online || node.kind !== 'cluster') return undefined;
   const records = cib.child('status')?.elements(FENCING_RECORD).map(readFencingRecord) ?? [];
   const held = countedFencings(records).find((record) => record.node === node.id && record.outcome === 'held');

@@ -1,8 +1,8 @@
 /** What a change leaves behind: what it has cleared and repaired, what is down, and whether its undo would help. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
-import { nameOf } from '../services/demands.js';
 import { downServices } from '../services/down.js';
+import { nameOf } from '../services/requirements.js';
 import type { Expectation } from './expectation.js';
 import type { Judgement } from './judge.js';
 import type { Outcome } from './outcome.js';
@@ -40,7 +40,7 @@ export function undoHelps({ worked, probed }: Expectation, { failures, outages, 
     return false;
   // A resource that has started elsewhere instead needs no repair.
   const failing = failures.flatMap(({ resource, action }) => (action === 'start' ? [] : resource));
-  return [...outages.map(({ demand }) => nameOf(demand)), ...failing].some(
+  return [...outages.map(({ requirement }) => nameOf(requirement)), ...failing].some(
     (name) => worked.has(name) && !probed.has(name),
   );
 }

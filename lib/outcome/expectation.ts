@@ -12,7 +12,7 @@ import { type Element, equal } from '../../cib/xml/element.js';
 import { type Impact, predictEdits, rebalancedStarts, scheduleConfigured, withStatus } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
 import { isReprobe } from '../scheduler/actions/reprobes.js';
-import { type Demand, nameOf, toRun, toStart, workingCount } from '../services/demands.js';
+import { nameOf, type Requirement, toRun, toStart, workingCount } from '../services/requirements.js';
 import { type Goal, partNames, pendingActions, resourcesInFlight, subjectOf } from '../waiting/waiting.js';
 import { type OperationRecord, recordedFailures } from './records.js';
 import { type Change, type Required, requiredAfter } from './required.js';
@@ -44,7 +44,7 @@ export interface Expectation extends Change, Required {
   /** The primitives that ran before, and were neither starting, nor about to stop, nor failing again and again. */
   readonly worked: ReadonlySet<string>;
   /** What the start of a stopped cluster should bring up. */
-  readonly afterColdStart: readonly Demand[];
+  readonly afterColdStart: readonly Requirement[];
   /** The primitives for which the change causes an action, probes and monitors included. */
   readonly scope: ReadonlySet<string>;
   /** Those whose history it erases, or that it has probed by managing them again. */
@@ -98,8 +98,8 @@ export async function expectationOf(
   const membersOf = (some: readonly Goal[]): string[] =>
     some.flatMap((goal) => ('id' in goal ? partNames(after, goal.id) : []));
   const covered = new Set(membersOf(written.goals?.filter(({ kind }) => kind === 'start') ?? []));
-  const isOpen = ({ id, isNew }: Demand): boolean => !(isNew && covered.has(id));
-  const demands = required.demands.filter(isOpen);
+  const isOpen = ({ id, isNew }: Requirement): boolean => !(isNew && covered.has(id));
+  const requirements = required.requirements.filter(isOpen);
   const busy = busyIn(before);
   const changed = new Set(redefined(before, after));
   const repeatedFailures = recordedFailures(after).filter(
@@ -113,13 +113,13 @@ export async function expectationOf(
   const scope = new Set([
     ...[...planned, ...withNewActions(before, after)].filter((name) => !rebalanced.has(name)),
     ...membersOf(goals),
-    ...demands.flatMap(({ id, isNew, count }) => (isNew && count > 0 ? id : [])),
+    ...requirements.flatMap(({ id, isNew, count }) => (isNew && count > 0 ? id : [])),
     ...changed,
     ...probed,
   ]);
   const failingAgain = new Set(repeatedFailures.map(({ resource }) => resource));
-  const worked = demands
-    .flatMap((demand) => (demand.isNew || demand.count === 0 ? [] : nameOf(demand)))
+  const worked = requirements
+    .flatMap((requirement) => (requirement.isNew || requirement.count === 0 ? [] : nameOf(requirement)))
     .filter((id) => workingCount(before, toRun(formerIds.get(id) || id)) > 0 && !failingAgain.has(id));
   const isColdStart = joining.length > 0 && !before.nodes.some(isReachable);
   return {
@@ -132,8 +132,8 @@ export async function expectationOf(
     scope,
     busy,
     failing,
-    demands,
-    waiting: required.waiting.filter(({ demand }) => isOpen(demand)),
+    requirements,
+    excused: required.excused.filter(({ requirement }) => isOpen(requirement)),
     leftDown: required.leftDown,
     surplus: required.surplus,
     worked: new Set(worked),

@@ -8,8 +8,8 @@ import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Daemons } from '../command/daemons.js';
 import { overwrittenSince, revisionOf } from '../editing/journal.js';
-import { allowedBy, copiesOf, nameOf, toRun, toStart, willRun, workingCount } from '../services/demands.js';
-import type { Shortfall } from '../services/shortfalls.js';
+import type { PredictedOutage } from '../services/predicted-outages.js';
+import { allowedBy, copiesOf, nameOf, toRun, toStart, willRun, workingCount } from '../services/requirements.js';
 import {
   dependsOnAgents,
   idsOf,
@@ -111,7 +111,7 @@ export class Follower {
           return (name) => !(isStillBusy && expected.busy.has(name));
         }
         const { isOwn } = attribute(expected, log.results, cluster);
-        const short = expected.demands.filter((each) => !willRun(cluster, allowedBy(cluster, each)));
+        const short = expected.requirements.filter((each) => !willRun(cluster, allowedBy(cluster, each)));
         const goingDown = new Set(short.map(nameOf).filter((name) => expected.worked.has(name)));
         return (name) =>
           isOwn(name) || goingDown.has(name) || (declared.has(name) && workingCount(cluster, toRun(name)) === 0);
@@ -185,7 +185,7 @@ export class Follower {
     this.showResults();
     this.observe(cluster);
     const judgement = judge(expected, log.results, cluster);
-    const { failures, unrelated, problems, suspended, deviations, disturbances, waiting, isOwn } = judgement;
+    const { failures, unrelated, problems, suspended, deviations, disturbances, excused, isOwn } = judgement;
     const overwritten = await this.overwritten(cluster);
     const isUnfinished = isTimeout || [...busyIn(cluster)].some(isOwn);
     const hasFailed = failures.length + overwritten.length > 0 || (!isTimeout && problems.length > 0);
@@ -211,7 +211,7 @@ export class Follower {
       ...(isBroken && this.undo && { undo: this.undo }),
       ...(verdict === 'elsewhere' && judgement.isDeferred && { deferred: true }),
       ...(outages.length > 0 && { outages: idsOf(outages) }),
-      ...(waiting.length > 0 && { waits: waitsOf(waiting, cluster) }),
+      ...(excused.length > 0 && { waits: excusedOutages(excused, cluster) }),
       ...(expected.probed.size > 0 && { found: foundByProbes(expected.before, probes) }),
       failures: await this.quoted(failures),
       problems: [
@@ -239,9 +239,9 @@ export class Follower {
     const unpromoted = recordedFailures(cluster)
       .filter(({ action, resource }) => action === 'promote' && declared.includes(resource))
       .map(({ resource }) => resource);
-    const demands = declared.map((name) => ({ ...toStart(name), isPromoted: unpromoted.includes(name) }));
+    const requirements = declared.map((name) => ({ ...toStart(name), isPromoted: unpromoted.includes(name) }));
     const others = declared.filter((name) => !unpromoted.includes(name));
-    return [...unmet(cluster, demands).outages, ...forbiddenPromotions(others, cluster)];
+    return [...unmet(cluster, requirements).outages, ...forbiddenPromotions(others, cluster)];
   }
 
   private unknownOutcome({ message }: CibError): Outcome {
@@ -309,15 +309,15 @@ export class Follower {
 }
 
 /** The missing instances of a clone that the change itself has asked for go without saying. */
-function waitsOf(waiting: readonly Shortfall[], cluster: Cluster): NonNullable<Outcome['waits']> {
-  const waits = waiting
+function excusedOutages(excused: readonly PredictedOutage[], cluster: Cluster): NonNullable<Outcome['waits']> {
+  const outages = excused
     .filter(({ isRequested, count }) => !(isRequested && count > 0))
-    .map(({ demand, lifts, isRequested }) => ({
-      ...outageOf(cluster, demand),
-      reasons: lifts.map(({ text }) => text),
+    .map(({ requirement, excuses, isRequested }) => ({
+      ...outageOf(cluster, requirement),
+      reasons: excuses.map(({ text }) => text),
       isRequested,
     }));
-  return [...groupBy(waits, ({ state, reasons }) => String([state, reasons])).values()].map((same) => {
+  return [...groupBy(outages, ({ state, reasons }) => String([state, reasons])).values()].map((same) => {
     const { state, reasons, isRequested } = same[0] as (typeof same)[number];
     return { resources: idsOf(same), state, reasons, requested: isRequested };
   });
@@ -328,12 +328,14 @@ function graceOf(
   { leftDown, probed }: Expectation,
   cluster: Cluster,
 ): number {
-  const demands = outages.map(({ demand }) => demand);
-  const isCertain = demands.some((each) => leftDown.has(nameOf(each)));
+  const requirements = outages.map(({ requirement }) => requirement);
+  const isCertain = requirements.some((each) => leftDown.has(nameOf(each)));
   // What a probe has found stopped in maintenance mode stays down, and so do its dependants.
-  if (failures.length > 0 || isCertain || (probed.size > 0 && unmet(cluster, demands).waiting.length > 0)) return 0;
+  if (failures.length > 0 || isCertain || (probed.size > 0 && unmet(cluster, requirements).excused.length > 0))
+    return 0;
   // No agent brings back what has gone with a node.
-  if (outages.length > 0 && disturbances.length > 0 && !dependsOnAgents(cluster, demands)) return REACTION_GRACE_MS;
+  if (outages.length > 0 && disturbances.length > 0 && !dependsOnAgents(cluster, requirements))
+    return REACTION_GRACE_MS;
   if (outages.length > 0 || awaitsAgent) return unrelated.length > 0 ? REACTION_GRACE_MS : OUTAGE_GRACE_MS;
   return deviations.length > 0 && disturbances.length === 0 ? REACTION_GRACE_MS : 0;
 }

@@ -12,17 +12,17 @@ import { isLasting } from '../../cib/cluster/waits/wait.js';
 import { isReprobe } from '../scheduler/actions/reprobes.js';
 import { ownerOf } from '../scheduler/graph/deferral.js';
 import { dependantsIn } from '../scheduler/graph/probe-effects.js';
-import { allowedBy, type Demand, nameOf, toRun, willRun, workingCount } from '../services/demands.js';
 import { absenceOf } from '../services/obstacles/edits.js';
+import type { PredictedOutage } from '../services/predicted-outages.js';
 import { activeNodes, instancesNamed } from '../services/presence.js';
-import type { Shortfall } from '../services/shortfalls.js';
+import { allowedBy, nameOf, type Requirement, toRun, willRun, workingCount } from '../services/requirements.js';
 import { dependsOnAgents, outageLines, type Unmet, unmet } from '../services/unmet.js';
 import { enabledParts, type Goal, pendingActions } from '../waiting/waiting.js';
 import { type Expectation, hasOtherCause, loopingIn } from './expectation.js';
 import { isAsWritten, isRedefined, laterChanges } from './others.js';
 import { forbiddenPromotions, missOf } from './outages.js';
 import { fencedText, shortened } from './outcome.js';
-import { demandsOfPlan, deviationsFrom, fencedSince, foundByProbes } from './placement.js';
+import { deviationsFrom, fencedSince, foundByProbes, requirementsOfPlan } from './placement.js';
 import { type OperationRecord, recordedFailures, repeats } from './records.js';
 
 export interface Attribution {
@@ -115,43 +115,44 @@ export function attribute(expected: Expectation, results: readonly OperationReco
   };
 }
 
-/** The demands that a change answers for, and that neither it nor another actor excuses. */
+/** The requirements that a change answers for, and that neither it nor another actor excuses. */
 function unmetIn(
   expected: Expectation,
   results: readonly OperationRecord[],
   cluster: Cluster,
   isOwn: Attribution['isOwn'],
 ): Unmet {
-  const { impact, demands, busy, worked, afterColdStart, absent, probed, waiting } = expected;
+  const { impact, requirements, busy, worked, afterColdStart, absent, probed, excused } = expected;
   const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
   const isResponsibleFor = (name: string): boolean =>
     worked.has(name) || (isOwn(name) && (planned.has(name) || !busy.has(name)));
   // The cluster is moving or recovering it. A recovery after which it has failed again may never end.
-  const isRecovering = (demand: Demand, name = nameOf(demand)): boolean =>
+  const isRecovering = (requirement: Requirement, name = nameOf(requirement)): boolean =>
     !isOwn(name) &&
-    willRun(cluster, demand) &&
+    willRun(cluster, requirement) &&
     !repeats(results.filter((each) => each.failed && each.resource === name));
-  const promised = impact ? demandsOfPlan(impact).filter(({ id }) => isOwn(id)) : [];
-  const due = [...demands.filter((each) => each.isNew || isResponsibleFor(nameOf(each))), ...promised].filter(
+  const promised = impact ? requirementsOfPlan(impact).filter(({ id }) => isOwn(id)) : [];
+  const due = [...requirements.filter((each) => each.isNew || isResponsibleFor(nameOf(each))), ...promised].filter(
     (each) => workingCount(cluster, each) >= each.count || !isRecovering(each),
   );
-  // No copy of the CIB could show beforehand what waits once nodes have left, or what a probe finds stopped.
-  const mayWait = (demand: Demand): boolean =>
-    absent.length > 0 || (probed.has(nameOf(demand)) && !wasInterrupted(expected, results, nameOf(demand)));
+  // No copy of the CIB could show beforehand what is excused once nodes have left, or what a probe finds stopped.
+  const isExcusableNow = (requirement: Requirement): boolean =>
+    absent.length > 0 || (probed.has(nameOf(requirement)) && !wasInterrupted(expected, results, nameOf(requirement)));
   const offline = cluster.nodes
     .filter(({ kind, online }) => kind === 'cluster' && !online)
     .map((node) => absenceOf(node));
-  const strict = due.filter((each) => !mayWait(each));
+  const strict = due.filter((each) => !isExcusableNow(each));
   const parts = [
     unmet(cluster, strict, laterChanges(expected, cluster), []),
-    unmet(cluster, due.filter(mayWait), laterChanges(expected, cluster)),
+    unmet(cluster, due.filter(isExcusableNow), laterChanges(expected, cluster)),
     unmet(cluster, afterColdStart, offline),
   ];
   const added = [...due, ...afterColdStart].flatMap(({ id, isNew }) => (isNew ? id : []));
-  const isStillDown = ({ demand }: Shortfall): boolean => workingCount(cluster, demand) < demand.count;
+  const isStillDown = ({ requirement }: PredictedOutage): boolean =>
+    workingCount(cluster, requirement) < requirement.count;
   return {
     outages: [...parts.flatMap((part) => part.outages), ...forbiddenPromotions(added, cluster)],
-    waiting: [...waiting.filter(isStillDown), ...parts.flatMap((part) => part.waiting)],
+    excused: [...excused.filter(isStillDown), ...parts.flatMap((part) => part.excused)],
   };
 }
 
@@ -177,15 +178,15 @@ function followsChangeByHand(
 }
 
 export function judge(expected: Expectation, results: readonly OperationRecord[], cluster: Cluster): Judgement {
-  const { impact, goals, busy, demands } = expected;
+  const { impact, goals, busy, requirements } = expected;
   const attribution = attribute(expected, results, cluster);
   const { isOwn } = attribution;
-  const { outages, waiting } = unmetIn(expected, results, cluster, isOwn);
-  const down = new Set(outages.map(({ demand }) => nameOf(demand)));
+  const { outages, excused } = unmetIn(expected, results, cluster, isOwn);
+  const down = new Set(outages.map(({ requirement }) => nameOf(requirement)));
   const counted = new Set(attribution.failures);
   for (const each of results) if ((each.isMasked || each.failed) && down.has(each.resource)) counted.add(each);
   const planned = new Set(impact?.effects.map(({ subject }) => withoutInstance(subject)));
-  const unplannedStops = [...new Set(demands.flatMap((each) => (each.count > 0 ? nameOf(each) : [])))]
+  const unplannedStops = [...new Set(requirements.flatMap((each) => (each.count > 0 ? nameOf(each) : [])))]
     .filter((id) => impact && isOwn(id) && !planned.has(id) && !busy.has(id) && !down.has(id))
     .filter((id) => wasInterrupted(expected, results, id) && !followsChangeByHand(expected, results, id));
   const missed = down.size > 0 ? [] : goals.flatMap((goal) => judgeGoal(expected, goal, cluster) ?? []);
@@ -200,7 +201,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
       (each) => each.failed && !each.isMasked && !counted.has(each) && !isReprobeResult(expected, each),
     ),
     outages,
-    waiting,
+    excused,
     awaitsAgent: Boolean(impact?.effects.length) && dependsOnAgents(cluster, unstarted),
     suspended: suspendedIn(expected, results, cluster).filter(isOwn),
     problems: [...outageLines(outages), ...shortened(texts(true))],
@@ -216,7 +217,7 @@ export function judge(expected: Expectation, results: readonly OperationRecord[]
 function suspendedIn({ impact }: Expectation, results: readonly OperationRecord[], cluster: Cluster): string[] {
   const unmanaged = new Set(primitivesOf(cluster).flatMap(({ id, managed }) => (managed ? [] : withoutInstance(id))));
   const done = new Set(results.flatMap((each) => (/^(?:stop|monitor|probe)$/.test(each.action) ? [] : each.resource)));
-  const due = impact ? demandsOfPlan(impact).map(({ id }) => id) : [];
+  const due = impact ? requirementsOfPlan(impact).map(({ id }) => id) : [];
   return [...new Set(due.filter((name) => unmanaged.has(name) && !done.has(name)))];
 }
 
@@ -224,17 +225,17 @@ function judgeGoal(
   expected: Expectation,
   goal: Goal,
   cluster: Cluster,
-): { text: string; isFailure: boolean; isDeferred: boolean; parts: Demand[] } | undefined {
+): { text: string; isFailure: boolean; isDeferred: boolean; parts: Requirement[] } | undefined {
   const miss = missOf(cluster, goal);
   if (!miss) return undefined;
   if (miss.isDeferred) return { ...miss, isFailure: false, parts: [] };
   const parts = goal.kind === 'start' ? enabledParts(cluster, goal.id).map(toRun) : [];
-  const { outages, waiting } = unmet(cluster, parts, laterChanges(expected, cluster), []);
+  const { outages, excused } = unmet(cluster, parts, laterChanges(expected, cluster), []);
   const isCancelledByUser =
     parts.length > 0 &&
     parts.every((part) => allowedBy(expected.after, part).count > 0) &&
     outages.length === 0 &&
-    waiting.every(({ isRequested }) => isRequested);
+    excused.every(({ isRequested }) => isRequested);
   const text = 'id' in goal ? `${miss.text} (see \`crm resource why ${goal.id}\`)` : miss.text;
   return { text, isFailure: !isCancelledByUser, isDeferred: false, parts };
 }

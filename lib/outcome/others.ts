@@ -4,7 +4,7 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { sectionIn } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
-import type { Copy, Lift } from '../services/copy.js';
+import type { Copy, Excuse } from '../services/copy.js';
 import { absenceOf, cleanUp } from '../services/obstacles/edits.js';
 import { instancesNamed } from '../services/presence.js';
 import { requestsSince } from '../services/requests.js';
@@ -26,7 +26,7 @@ export function isRedefined({ after }: Expectation, cluster: Cluster, id: string
 }
 
 /** Node attributes stay, since the change's agents may have set them. A lost node excuses only its own clone instances. */
-export function* laterChanges(expected: Expectation, cluster: Cluster): Iterable<Lift> {
+export function* laterChanges(expected: Expectation, cluster: Cluster): Iterable<Excuse> {
   const { before, after, absent, scope } = expected;
   const revert = (copy: Copy): void => {
     for (const section of after.cib.child('configuration')?.elements() ?? []) {

@@ -6,11 +6,11 @@ import { lacksQuorum } from '../../cib/cluster/quorum.js';
 import { causeLines } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
 import { played } from '../services/copy.js';
-import { allowedBy, toPromote, toRun, toStart, willRun, workingCount } from '../services/demands.js';
 import { PROMOTION_SCORES } from '../services/obstacles/attributes.js';
-import { waitsIn } from '../services/obstacles/views.js';
+import { excusesIn } from '../services/obstacles/views.js';
+import { type PredictedOutage, predictedOutages } from '../services/predicted-outages.js';
 import { nodesByRole, servingNodes } from '../services/presence.js';
-import { type Shortfall, shortfallsOf } from '../services/shortfalls.js';
+import { allowedBy, toPromote, toRun, toStart, willRun, workingCount } from '../services/requirements.js';
 import { type Outage, outageOf, unmet } from '../services/unmet.js';
 import { enabledParts, type Goal, missedGoal } from '../waiting/waiting.js';
 
@@ -22,9 +22,9 @@ export function forbiddenPromotions(ids: readonly string[], cluster: Cluster): O
   if (unpromoted.length === 0) return [];
   const scored = played(cluster, [PROMOTION_SCORES]);
   // These have not been promoted before.
-  const waits = waitsIn(scored).map((wait) => ({ ...wait, isForNew: false }));
-  return shortfallsOf(scored, unpromoted, [], waits).flatMap(({ demand, lifts }) =>
-    lifts.length > 0 ? [] : outageOf(cluster, demand),
+  const obstacles = excusesIn(scored).map((each) => ({ ...each, isForNew: false }));
+  return predictedOutages(scored, unpromoted, [], obstacles).flatMap(({ requirement, excuses }) =>
+    excuses.length > 0 ? [] : outageOf(cluster, requirement),
   );
 }
 
@@ -34,10 +34,10 @@ export function missOf(cluster: Cluster, goal: Goal): { text: string; isDeferred
   if (problem === undefined) return undefined;
   // A ban from the last node asks for the stop.
   if (goal.kind === 'ban' && servingNodes(nodesByRole(cluster, goal.id)).length === 0) return undefined;
-  const { outages, waiting } = unmet(cluster, goal.kind === 'start' ? enabledParts(cluster, goal.id).map(toStart) : []);
-  const isDeferring = ({ lifts }: Shortfall): boolean => lifts.some((each) => each.defersStart);
-  if (outages.length === 0 && waiting.length > 0 && waiting.every(isDeferring)) {
-    const reasons = new Set(waiting.flatMap(({ lifts }) => lifts.map(({ text }) => text)));
+  const { outages, excused } = unmet(cluster, goal.kind === 'start' ? enabledParts(cluster, goal.id).map(toStart) : []);
+  const isDeferring = ({ excuses }: PredictedOutage): boolean => excuses.some((each) => each.defersStart);
+  if (outages.length === 0 && excused.length > 0 && excused.every(isDeferring)) {
+    const reasons = new Set(excused.flatMap(({ excuses }) => excuses.map(({ text }) => text)));
     return { text: `${problem} yet: ${[...reasons].join('; ')}`, isDeferred: true };
   }
   if ((goal.kind === 'start' || goal.kind === 'promote') && lacksQuorum(cluster))

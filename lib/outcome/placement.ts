@@ -5,8 +5,8 @@ import { instancesWithin, isInService } from '../../cib/cluster/placement/instan
 import { BOOT, FENCED_BOOT } from '../../cib/document/boots.js';
 import { groupBy } from '../../cib/order/lists.js';
 import type { Effect, Impact } from '../editing/impact.js';
-import { type Demand, demandsMetBy, nameOf, toRun } from '../services/demands.js';
 import { instancesInService, instancesNamed } from '../services/presence.js';
+import { nameOf, type Requirement, requirementsMetBy, toRun } from '../services/requirements.js';
 import type { OperationRecord } from './records.js';
 
 const nodesOf = (cluster: Cluster, id: string, asPrimary: boolean): string[] =>
@@ -14,7 +14,7 @@ const nodesOf = (cluster: Cluster, id: string, asPrimary: boolean): string[] =>
 
 const isPromotion = ({ what }: Effect): boolean => what === 'Promote' || what === 'Re-promote';
 
-export const demandsOfPlan = ({ effects }: Impact): Demand[] =>
+export const requirementsOfPlan = ({ effects }: Impact): Requirement[] =>
   effects
     .filter(({ what, to, blocked }) => !blocked && what !== 'Stop' && to !== undefined)
     .map((effect) => ({ ...toRun(withoutInstance(effect.subject)), isPromoted: isPromotion(effect) }));
@@ -63,8 +63,8 @@ export function deviationsFrom(
 
 /** A line for each resource that runs, or has its primary, on other nodes than before. */
 export const relocations = (before: Cluster, now: Cluster, isCompared: (name: string) => boolean): string[] =>
-  [...groupBy(demandsMetBy(before), nameOf)].flatMap(([name, demands]) => {
-    const asPrimary = demands.some(({ isPromoted }) => isPromoted);
+  [...groupBy(requirementsMetBy(before), nameOf)].flatMap(([name, requirements]) => {
+    const asPrimary = requirements.some(({ isPromoted }) => isPromoted);
     const [earlier, later] = [before, now].map((cluster) => nodesOf(cluster, name, asPrimary).sort().join(', '));
     const hasMoved = isCompared(name) && later !== '' && later !== earlier;
     return hasMoved ? `${name} is now ${asPrimary ? 'promoted' : 'running'} on ${later} instead of ${earlier}` : [];

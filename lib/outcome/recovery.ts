@@ -7,7 +7,7 @@ import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { CibError } from '../../cib/result/error.js';
 import { findRoute } from '../clients/controller/route.js';
 import { withClient } from '../clients/with-client.js';
-import { demandsKeptBy, nameOf, toRun } from '../services/demands.js';
+import { nameOf, requirementsKeptBy, toRun } from '../services/requirements.js';
 import { OUTAGE_GRACE_MS, type Outage, outageLines, unmet } from '../services/unmet.js';
 import { awaitedLines, WaitTimeout } from '../waiting/waiting.js';
 import { hasOtherCause, loopingIn } from './expectation.js';
@@ -48,10 +48,10 @@ export async function followRecovery(
     log.results
       .filter((each) => each.failed && own.has(each.resource) && !hasOtherCause(expected, each))
       .filter(({ transition, isMasked }) => !isMasked && transitions.has(transition) === ofChange);
-  const demands = demandsKeptBy(expected.before);
-  if (kept.length > 0) demands.push(...outcome.failures.map(({ resource }) => toRun(resource)));
+  const requirements = requirementsKeptBy(expected.before);
+  if (kept.length > 0) requirements.push(...outcome.failures.map(({ resource }) => toRun(resource)));
   const outagesIn = (cluster: Cluster, isAffected = affected()): readonly Outage[] => {
-    const due = demands.filter((each) => isAffected(nameOf(each)));
+    const due = requirements.filter((each) => isAffected(nameOf(each)));
     // A resource that was down before the change, and has failed again, has not recovered either.
     return unmet(cluster, [...due, ...failures(false).map(({ resource }) => toRun(resource))]).outages;
   };

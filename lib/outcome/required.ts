@@ -14,22 +14,22 @@ import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Impact } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
 import { played } from '../services/copy.js';
+import { lastingExcess } from '../services/excess.js';
+import { AGENTS } from '../services/obstacles/attributes.js';
+import { excusesIn } from '../services/obstacles/views.js';
+import { type PredictedOutage, predictedOutages } from '../services/predicted-outages.js';
+import { requestsSince } from '../services/requests.js';
 import {
   allowedBy,
   copiesOf,
-  type Demand,
-  demandsMetBy,
   instancesFor,
   nameOf,
+  type Requirement,
+  requirementsMetBy,
   scheduledCount,
   toStart,
   willRun,
-} from '../services/demands.js';
-import { lastingExcess } from '../services/excess.js';
-import { AGENTS } from '../services/obstacles/attributes.js';
-import { waitsIn } from '../services/obstacles/views.js';
-import { requestsSince } from '../services/requests.js';
-import { type Shortfall, shortfallsOf } from '../services/shortfalls.js';
+} from '../services/requirements.js';
 
 export interface Change {
   readonly before: Cluster;
@@ -44,9 +44,9 @@ export interface Change {
 }
 
 export interface Required {
-  readonly demands: readonly Demand[];
-  /** What is excused, and so is not among the demands. */
-  readonly waiting: readonly Shortfall[];
+  readonly requirements: readonly Requirement[];
+  /** What is excused, and so is not among the requirements. */
+  readonly excused: readonly PredictedOutage[];
   /** The primitives that the change certainly leaves down without an excuse. */
   readonly leftDown: ReadonlySet<string>;
   /** The unmanaged primitives whose clone now allows fewer instances than run. They stop once they are managed again. */
@@ -57,63 +57,72 @@ export async function requiredAfter(change: Change): Promise<Required> {
   const { before, edits, impact, absent = [] } = change;
   // A cleanup asks for no stop, and what its probes will find is not known.
   const after = edits?.erased?.length ? before : change.after;
-  const earlier = await earlierDemands(change);
+  const earlier = await earlierRequirements(change);
   const isSurplus = (copies: readonly Primitive[]): boolean =>
     copies.every(cloneOf) && lastingExcess(copies).length > 0;
-  const surplus = new Set(earlier.filter((demand) => isSurplus(copiesOf(after, demand))).map(nameOf));
+  const surplus = new Set(earlier.filter((requirement) => isSurplus(copiesOf(after, requirement))).map(nameOf));
   const wanted = [...earlier, ...newlyWanted(change)]
-    .filter((demand) => !surplus.has(nameOf(demand)))
+    .filter((requirement) => !surplus.has(nameOf(requirement)))
     .map((each) => allowedBy(after, each));
   const visible = wanted.filter(({ isHidden }) => !isHidden);
-  const shortfalls = shortfallsOf(after, visible, requestsSince(before, after), waitsIn(after));
-  const waiting = shortfalls.filter(({ lifts }) => lifts.length > 0);
-  const counts = new Map(waiting.map(({ demand, count }) => [demand, count]));
-  const lost = shortfalls.flatMap(({ demand, lifts }) => (lifts.length > 0 ? [] : demand));
+  const predicted = predictedOutages(after, visible, requestsSince(before, after), excusesIn(after));
+  const excused = predicted.filter(({ excuses }) => excuses.length > 0);
+  const counts = new Map(excused.map(({ requirement, count }) => [requirement, count]));
+  const lost = predicted.flatMap(({ requirement, excuses }) => (excuses.length > 0 ? [] : requirement));
   const effects = impact?.effects ?? [];
   const startsAgent = effects.some(({ what, to }) => to !== undefined && what !== 'Stop' && what !== 'Demote');
   const isJoining = after.nodes.some(({ pending }) => pending);
   const withAttributes = lost.length > 0 && startsAgent && played(after, [AGENTS]);
   const certain = lost.filter(
-    (demand) => !(demand.isNew && isJoining) && !(withAttributes && willRun(withAttributes, demand)),
+    (requirement) => !(requirement.isNew && isJoining) && !(withAttributes && willRun(withAttributes, requirement)),
   );
   const withoutNode = absent.length > 0 ? effects.filter(({ staysDown }) => staysDown) : [];
   return {
-    demands: wanted.map((demand) => ({ ...demand, count: counts.get(demand) ?? demand.count })),
-    waiting,
+    requirements: wanted.map((requirement) => ({
+      ...requirement,
+      count: counts.get(requirement) ?? requirement.count,
+    })),
+    excused,
     surplus,
     leftDown: new Set([...certain.map(nameOf), ...withoutNode.map(({ subject }) => withoutInstance(subject))]),
   };
 }
 
 /** What ran, under its new id. Of the instances on a node that the change takes away, a service needs only one back. */
-async function earlierDemands({ before, after, edits, absent = [], isRestricted }: Change): Promise<Demand[]> {
-  const ran = demandsMetBy(before);
+async function earlierRequirements({
+  before,
+  after,
+  edits,
+  absent = [],
+  isRestricted,
+}: Change): Promise<Requirement[]> {
+  const ran = requirementsMetBy(before);
   // The scheduler would stop what ACLs hide, and what only hidden constraints allow.
-  const isPartial = ran.some((demand) => !willRun(before, demand)) && (await isRestricted?.());
+  const isPartial = ran.some((requirement) => !willRun(before, requirement)) && (await isRestricted?.());
   const newIds = new Map(edits?.renames);
-  return ran.map((demand) => {
-    const isHidden = Boolean(isPartial) && !willRun(before, demand);
+  return ran.map((requirement) => {
+    const isHidden = Boolean(isPartial) && !willRun(before, requirement);
     const isLeft = ({ place, node }: Instance): boolean => {
       const present = findNode(after, place.name);
       return !present || present.remote?.removed || absent.includes(node) || (isHidden && present.standby);
     };
-    const instances = instancesFor(before, demand).filter(isInService);
+    const instances = instancesFor(before, requirement).filter(isInService);
     // An unmanaged instance keeps running on a node that leaves, and a fence device works while it is stopped.
     const mustReturn = ({ primitive }: Instance): boolean =>
-      primitive.managed && !primitive.fenceDevice && demand.id === nameOf(demand);
+      primitive.managed && !primitive.fenceDevice && requirement.id === nameOf(requirement);
     const staying = Math.max(instances.filter((each) => !isLeft(each)).length, Number(instances.some(mustReturn)));
-    const name = nameOf(demand);
+    const name = nameOf(requirement);
     return {
-      ...demand,
-      id: (newIds.get(name) ?? name) + demand.id.slice(name.length),
-      count: isHidden ? staying : Math.min(staying, scheduledCount(before, demand)),
+      ...requirement,
+      id: (newIds.get(name) ?? name) + requirement.id.slice(name.length),
+      count: isHidden ? staying : Math.min(staying, scheduledCount(before, requirement)),
       isHidden,
     };
   });
 }
 
 /** The primitives that a change adds or enables. */
-function newlyWanted({ before, after, edits }: Change): Demand[] {
+function newlyWanted({ before, after, edits }: Change): Requirement[] {
   const formerIds = new Map(edits?.renames?.map(([from, to]) => [to, from]));
   const stage = (cluster: Cluster, id: string): number => {
     const primitive = copiesOf(cluster, { id }).find(({ removed }) => !removed);

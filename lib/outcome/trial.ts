@@ -15,7 +15,7 @@ import { wasRolledBack } from '../editing/shadow.js';
 import type { Edits } from '../editing/workspace.js';
 import { causeLines } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
-import { scheduledCount, toRun } from '../services/demands.js';
+import { scheduledCount, toRun } from '../services/requirements.js';
 import { MAX_NAMED } from '../services/unmet.js';
 import { waitUntil } from '../waiting/waiting.js';
 import { deadlinesOf } from './deadlines.js';

@@ -10,13 +10,13 @@ import type { Element } from '../../cib/xml/element.js';
 import { schedule } from '../scheduler/schedule.js';
 import { SimulatedCluster } from '../simulation/simulated-cluster.js';
 import { simulateTransition } from '../simulation/transition.js';
-import { copiesOf } from './demands.js';
+import { copiesOf } from './requirements.js';
 
-/** Something that may keep an instance down, and the edit that ends it. */
-export interface Lift {
+/** A harmless reason for an instance to be down, such as a standby, and the edit that ends it. */
+export interface Excuse {
   /** Completes "down while", as in `node1 is in standby`. */
   readonly text: string;
-  /** The only service that it holds directly. */
+  /** The only service that it concerns directly. */
   readonly service?: string;
   /** It counts only for a clone that keeps some of its instances. */
   readonly isPartial?: boolean;
@@ -92,11 +92,11 @@ export class Copy extends SimulatedCluster {
 
 /**
  * The scheduler's result once every action has succeeded. A clone that runs nowhere has no promotion scores yet.
- * @param start the state in which the lifts apply: the cluster, or an earlier play of it
+ * @param start the state in which the excuses apply: the cluster, or an earlier play of it
  */
-export function played(cluster: Cluster, lifts: readonly Pick<Lift, 'apply'>[], start = cluster): Cluster {
+export function played(cluster: Cluster, excuses: readonly Pick<Excuse, 'apply'>[], start = cluster): Cluster {
   const copy = new Copy(cluster, start);
-  for (const { apply } of lifts) apply(copy);
+  for (const { apply } of excuses) apply(copy);
   copy.score(({ xml: { id = '' } }) => copiesOf(cluster, { id }).every(({ activeNodes }) => activeNodes.length === 0));
   const simulated = new SimulatedCluster(copy.cib, Math.floor(copy.time / 1000));
   for (let round = 1; ; round++) {

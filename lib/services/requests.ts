@@ -1,4 +1,4 @@
-/** What a change has asked for, as lifts. */
+/** What a change has asked for, as excuses. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { bundleOf, isClone, outermost } from '../../cib/cluster/model/relations.js';
@@ -6,8 +6,8 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { sectionEntries, sectionIn } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
-import type { Lift } from './copy.js';
-import { waitsIn } from './obstacles/views.js';
+import type { Excuse } from './copy.js';
+import { excusesIn } from './obstacles/views.js';
 
 function namesNodes(location: Element): boolean {
   const expressions = [...location.walk()].filter(({ name }) => name === 'expression');
@@ -34,16 +34,16 @@ function limitsOf(resource: Resource | undefined): Record<string, number> {
   };
 }
 
-/** What has been asked for between two states: new waits, fewer instances, and fewer nodes for a clone. */
-export function* requestsSince(before: Cluster, after: Cluster): Iterable<Lift> {
-  const earlier = new Set(waitsIn(before).map(({ text }) => text));
-  for (const wait of waitsIn(after)) if (!earlier.has(wait.text)) yield wait;
+/** What has been asked for between two states: new stops, bans and standbys, fewer instances, and fewer nodes for a clone. */
+export function* requestsSince(before: Cluster, after: Cluster): Iterable<Excuse> {
+  const earlier = new Set(excusesIn(before).map(({ text }) => text));
+  for (const excuse of excusesIn(after)) if (!earlier.has(excuse.text)) yield excuse;
   for (const resource of after.resources) {
     const limits = limitsOf(resource);
     const lowered = Object.entries(limitsOf(before.resourcesById.get(resource.id)))
       .filter(([name, former]) => (limits[name] ?? former) < former)
       .map(([name, former]) => [name, String(former)] as const);
-    const apply: Lift['apply'] = (copy) => {
+    const apply: Excuse['apply'] = (copy) => {
       const engine = bundleOf(resource)?.engine;
       if (!engine) copy.setMeta(resource, Object.fromEntries(lowered));
       else for (const [name, value] of lowered) copy.element(resource.id)?.child(engine)?.set(name, value);
@@ -58,7 +58,7 @@ export function* requestsSince(before: Cluster, after: Cluster): Iterable<Lift> 
     const former = then.get(id);
     const present = now.get(id);
     if ((former && present && equal(former, present)) || !namesNodes(present ?? (former as Element))) continue;
-    const apply: Lift['apply'] = (copy) => {
+    const apply: Excuse['apply'] = (copy) => {
       copy.element(id)?.remove();
       if (former) sectionIn(copy.cib, 'constraints')?.append(former.clone());
     };

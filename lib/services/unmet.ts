@@ -1,14 +1,23 @@
-/** The demands that a state does not meet, and how they are reported. */
+/** The requirements that a state does not meet, and how they are reported. */
 
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { excessText } from './account.js';
-import { type Lift, played } from './copy.js';
-import { allowedBy, copiesOf, type Demand, instancesFor, nameOf, toRun, willRun, workingCount } from './demands.js';
+import { type Excuse, played } from './copy.js';
 import { lastingExcess } from './excess.js';
 import { AGENTS } from './obstacles/attributes.js';
-import { waitsIn } from './obstacles/views.js';
-import { type Shortfall, shortfallsOf } from './shortfalls.js';
+import { excusesIn } from './obstacles/views.js';
+import { type PredictedOutage, predictedOutages } from './predicted-outages.js';
+import {
+  allowedBy,
+  copiesOf,
+  instancesFor,
+  nameOf,
+  type Requirement,
+  toRun,
+  willRun,
+  workingCount,
+} from './requirements.js';
 
 /** How long an idle cluster may take to start or promote a resource: agents set scores in their monitors. */
 export const OUTAGE_GRACE_MS = 60_000;
@@ -19,57 +28,60 @@ export const MAX_NAMED = 8;
 export const BLOCKED_ON = 'blocked on';
 
 export interface Outage {
-  readonly demand: Demand;
+  readonly requirement: Requirement;
   /** Such as `not running`. */
   readonly state: string;
 }
 
 export interface Unmet {
   readonly outages: readonly Outage[];
-  readonly waiting: readonly Shortfall[];
+  readonly excused: readonly PredictedOutage[];
 }
 
 /** Nothing excuses a resource that is active too often, and that the cluster leaves so. */
 export function unmet(
   cluster: Cluster,
-  demands: readonly Demand[],
-  requests: Iterable<Lift> = [],
-  waits: Iterable<Lift> = waitsIn(cluster),
+  requirements: readonly Requirement[],
+  requests: Iterable<Excuse> = [],
+  obstacles: Iterable<Excuse> = excusesIn(cluster),
 ): Unmet {
-  const excess = demands.filter((demand) => lastingExcess(copiesOf(cluster, demand)).length > 0);
-  const short = demands
-    .map((demand) => allowedBy(cluster, demand))
-    .filter((demand) => workingCount(cluster, demand) < demand.count);
-  const waiting = shortfallsOf(cluster, short, requests, waits).filter(
-    ({ demand, count, lifts }) => lifts.length > 0 && workingCount(cluster, demand) >= count,
+  const excess = requirements.filter((requirement) => lastingExcess(copiesOf(cluster, requirement)).length > 0);
+  const short = requirements
+    .map((requirement) => allowedBy(cluster, requirement))
+    .filter((requirement) => workingCount(cluster, requirement) < requirement.count);
+  const excused = predictedOutages(cluster, short, requests, obstacles).filter(
+    ({ requirement, count, excuses }) => excuses.length > 0 && workingCount(cluster, requirement) >= count,
   );
-  const excused = new Set(waiting.map(({ demand }) => demand));
-  const down = [...excess, ...short.filter((demand) => !excused.has(demand))];
-  return { outages: down.map((demand) => outageOf(cluster, demand)), waiting };
+  const skipped = new Set(excused.map(({ requirement }) => requirement));
+  const down = [...excess, ...short.filter((requirement) => !skipped.has(requirement))];
+  return { outages: down.map((requirement) => outageOf(cluster, requirement)), excused };
 }
 
-/** A resource that does not run at all is reported as that, whichever instance or role is demanded. */
-export function outageOf(cluster: Cluster, demand: Demand): Outage {
-  const whole = toRun(nameOf(demand));
-  const excess = lastingExcess(copiesOf(cluster, demand));
-  if (excess.length > 0) return { demand, state: excessText(excess) };
+/** A resource that does not run at all is reported as that, whichever instance or role is required. */
+export function outageOf(cluster: Cluster, requirement: Requirement): Outage {
+  const whole = toRun(nameOf(requirement));
+  const excess = lastingExcess(copiesOf(cluster, requirement));
+  if (excess.length > 0) return { requirement, state: excessText(excess) };
   const blocked = instancesFor(cluster, whole).flatMap(({ primitive, place }) => (primitive.blocked ? place.name : []));
-  if (blocked.length > 0) return { demand, state: `${BLOCKED_ON} ${blocked.join(', ')}, and may still run` };
-  if (workingCount(cluster, whole) === 0) return { demand: { ...demand, ...whole }, state: 'not running' };
-  const count = workingCount(cluster, demand);
-  const role = demand.isPromoted ? 'promoted' : 'running';
-  return { demand, state: count > 0 ? `only ${count} of ${demand.count} instances ${role}` : `not ${role}` };
+  if (blocked.length > 0) return { requirement, state: `${BLOCKED_ON} ${blocked.join(', ')}, and may still run` };
+  if (workingCount(cluster, whole) === 0) return { requirement: { ...requirement, ...whole }, state: 'not running' };
+  const count = workingCount(cluster, requirement);
+  const role = requirement.isPromoted ? 'promoted' : 'running';
+  return { requirement, state: count > 0 ? `only ${count} of ${requirement.count} instances ${role}` : `not ${role}` };
 }
 
-/** Whether agents can still meet these demands, by setting attributes. */
-export function dependsOnAgents(cluster: Cluster, demands: readonly Demand[]): boolean {
-  const end = demands.length > 0 && played(cluster, [AGENTS]);
-  return end && demands.every((demand) => willRun(end, demand));
+/** Whether agents can still meet these requirements, by setting attributes. */
+export function dependsOnAgents(cluster: Cluster, requirements: readonly Requirement[]): boolean {
+  const end = requirements.length > 0 && played(cluster, [AGENTS]);
+  return end && requirements.every((requirement) => willRun(end, requirement));
 }
 
-export const idsOf = (outages: readonly Outage[]): string[] => [...new Set(outages.map(({ demand }) => demand.id))];
+export const idsOf = (outages: readonly Outage[]): string[] => [
+  ...new Set(outages.map(({ requirement }) => requirement.id)),
+];
 
 export const outageLines = (outages: readonly Outage[]): string[] =>
   [...groupBy(outages, ({ state }) => state)].map(
-    ([state, same]) => `${state}: ${firstOf(idsOf(same), MAX_NAMED)} (see \`crm resource why ${same[0]?.demand.id}\`)`,
+    ([state, same]) =>
+      `${state}: ${firstOf(idsOf(same), MAX_NAMED)} (see \`crm resource why ${same[0]?.requirement.id}\`)`,
   );

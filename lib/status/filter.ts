@@ -43,9 +43,9 @@ export const filterByName = (resources: readonly Resource[], only: Names): Resou
     .reverse();
 
 /** Whether `test` is true for all (or any) of a resource and its descendants. */
-export function holds(resource: Resource, test: (resource: Resource) => boolean, any: boolean): boolean {
+export function testTree(resource: Resource, test: (resource: Resource) => boolean, any: boolean): boolean {
   if (test(resource) === any) return any;
-  for (const child of resource.children) if (holds(child, test, any) === any) return any;
+  for (const child of resource.children) if (testTree(child, test, any) === any) return any;
   return !any;
 }
 

@@ -1,6 +1,6 @@
 /** What the CIB says about one resource or node, as plain data. */
 
-import { holdOf } from '../../cib/cluster/held-nodes.js';
+import { heldOutText } from '../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Location } from '../../cib/cluster/model/constraint.js';
 import type { Node } from '../../cib/cluster/model/node.js';
@@ -20,7 +20,7 @@ import { relationsIn } from '../../lib/scheduler/dependencies/relations.js';
 import { type Account, accountOf, nodeNames } from '../../lib/services/account.js';
 import { familyOf } from '../../lib/services/bans.js';
 import { missingIn } from '../../lib/services/down.js';
-import { holdsOn } from '../../lib/services/obstacles/views.js';
+import { obstacleLabels } from '../../lib/services/obstacles/views.js';
 import { replicasOf } from '../../lib/services/replicas.js';
 import type { ValueOf } from '../../lib/shape/shape.js';
 import { agentText } from '../../lib/status/primitive.js';
@@ -135,7 +135,7 @@ function describeResource(view: ResourceView, { present, ruled, secret, advice }
     nodes: nodeNames(instances),
     promoted: nodeNames(promotedOf(instances)),
     ...(replicas.length > 0 && { replicas }),
-    holds: holdsOn(ruledCopies, needs),
+    holds: obstacleLabels(ruledCopies, needs),
     members: view
       .within()
       .filter((each) => each.isPrimitive && each.id !== id)
@@ -215,7 +215,7 @@ function describeNode(node: Node, { present, ruled, secret }: Sources): Descript
     dc: node === present.dc,
     nodes: [],
     promoted: [],
-    holds: holdOf(present, node) ? [...modes, 'fencing-loop-limit'] : modes,
+    holds: heldOutText(present, node) ? [...modes, 'fencing-loop-limit'] : modes,
     members: serviceRows(present, selection, []).map(({ id, state, missing }) => ({
       id,
       state,

@@ -52,8 +52,8 @@ export const SERVICE_BREAKS: readonly Break[] = [
   {
     name: 'deploy: a node in standby excuses an outage that it does not explain',
     story: 'placement',
-    file: 'lib/services/shortfalls.js',
-    from: 'const helped = open.filter((demand) => isEligible(demand) && willRun(lifted, demand));',
+    file: 'lib/services/predicted-outages.js',
+    from: 'const helped = open.filter((requirement) => isEligible(requirement) && willRun(lifted, requirement));',
     to: 'const helped = open;',
     violation: /^outage confirmed/m,
     seed: 68,

@@ -1,5 +1,5 @@
 import { CircleCheck, Hourglass, LoaderCircle, OctagonAlert, TriangleAlert, Wrench } from 'lucide-preact';
-import { hasSubject } from '../../lib/services/hold.js';
+import { hasSubject } from '../../lib/services/obstacle-labels.js';
 import type { Headline } from '../view/headline.js';
 import { isPartlyStopped } from '../view/problems.js';
 import type { ClusterView } from '../view/view.js';

@@ -1,4 +1,4 @@
-import { holdOf } from '../../cib/cluster/held-nodes.js';
+import { heldOutText } from '../../cib/cluster/held-nodes.js';
 import { parameters } from '../../cib/cluster/meta.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
@@ -188,7 +188,7 @@ function nodeView(cluster: Cluster, node: Node, secret: RegExp): NodeView {
     kind: node.kind,
     state: stateOf(node),
     text: stateText(node),
-    held: holdOf(cluster, node),
+    held: heldOutText(cluster, node),
     isDc: node.isDc,
     standby: node.standby,
     maintenance: node.maintenance,

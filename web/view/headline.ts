@@ -1,6 +1,6 @@
 /** The state of the cluster in one line: the cause first, then what it does to the services. */
 import { firstOf } from '../../cib/order/lists.js';
-import { hasSubject, holdText, subjectsOf } from '../../lib/services/hold.js';
+import { hasSubject, labelText, subjectsOf } from '../../lib/services/obstacle-labels.js';
 import { SERVICE_ACTIVITIES } from '../../lib/services/states.js';
 import { isFenceAgent } from './agent.js';
 import { highestPriorityFirst, newestFirst } from './order.js';
@@ -87,7 +87,7 @@ function causeIn({ summary, services, failures }: ClusterView, problems: readonl
       isFault: true,
     };
   const needed = new Set(services.filter(isInTrouble).flatMap(({ holds }) => subjectsOf(holds, 'needs')));
-  const disabled = services.find(({ id, holds }) => needed.has(id) && holds.includes(holdText('stop')));
+  const disabled = services.find(({ id, holds }) => needed.has(id) && holds.includes(labelText('stop')));
   if (disabled) return { level: 'critical', text: `${disabled.id} is disabled`, resource: disabled.id };
   return problems.find(({ level, isCause }) => isCause || (level === 'warning' && !services.some(isInTrouble)));
 }

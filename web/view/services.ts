@@ -9,7 +9,7 @@ import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { accountOf, excessText } from '../../lib/services/account.js';
 import { causeLines } from '../../lib/services/cause.js';
 import { causesOf } from '../../lib/services/causes.js';
-import { hasSubject, holdsInColumn, summarisedHolds } from '../../lib/services/hold.js';
+import { hasSubject, labelsInColumn, summarisedLabels } from '../../lib/services/obstacle-labels.js';
 import { isSettled, type ServiceState } from '../../lib/services/states.js';
 import { changesByService } from '../../lib/status/rows/activity.js';
 import type { Row } from '../../lib/status/rows/columns.js';
@@ -43,7 +43,7 @@ export function serviceViews({ cluster, scheduled, failures, hide }: Sources): S
       id,
       state: state as ServiceState,
       ...(activity !== null && { activity }),
-      holds: summarisedHolds(holdsInColumn(holds)),
+      holds: summarisedLabels(labelsInColumn(holds)),
       ...(row.missing !== null && { isDown: true }),
       ...(cause !== '' && { cause: hide(cause) }),
       ...(priority !== 0 && { priority }),
@@ -79,7 +79,7 @@ function causeOf(
   if (state === 'multi-active') return excessText(excess);
   if (state === 'unreachable') return `${unseen.join(', ')} is unreachable`;
   if (state === 'unknown') return `it may be running on ${unseen.join(' or ')}`;
-  const isByFailure = state === 'failed' || activity === 'recovering' || hasSubject(holdsInColumn(holds), 'threshold');
+  const isByFailure = state === 'failed' || activity === 'recovering' || hasSubject(labelsInColumn(holds), 'threshold');
   if (failure && (isByFailure || isSettled(state))) return failureText(failure);
   // The row of a dependency has the cause.
   if (isSettled(state) || state === 'changing' || activity !== null || needs.length > 0) return '';

@@ -7,8 +7,8 @@ import type { Version } from '../../../cib/operations/request.js';
 import { versionOf } from '../../../cib/patch/patchset.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { type Demand, demandsMetBy, instancesFor, nameOf, toRun } from '../../services/demands.js';
 import { activeNodes, nodesByRole } from '../../services/presence.js';
+import { instancesFor, nameOf, type Requirement, requirementsMetBy, toRun } from '../../services/requirements.js';
 import type { Phase } from '../../waiting/phase-timeout.js';
 import { currentState, partsOf, stateIn } from '../../waiting/state.js';
 import type { Impact } from '../impact/impact.js';
@@ -37,7 +37,7 @@ export interface RestartPlan extends RestartRequest {
   /** The resources themselves, and those that stop or are demoted with them. */
   readonly affected: readonly string[];
   /** What has to run again. */
-  readonly demands: readonly Demand[];
+  readonly requirements: readonly Requirement[];
 }
 
 export const purposeOf = ({ placesAnew }: RestartRequest): HoldPurpose => (placesAnew ? 'bounce' : 'cycle');
@@ -69,12 +69,14 @@ export async function planRestart(
   const requested = partsOf(before, request.ids)
     .filter(isPrimitive)
     .map(({ id }) => toRun(withoutInstance(id)));
-  const demands = [...demandsMetBy(unheld).filter((each) => names.has(nameOf(each))), ...requested].map((each) => ({
-    ...each,
-    count: Math.min(each.count, instancesFor(before, each).length),
-  }));
+  const requirements = [...requirementsMetBy(unheld).filter((each) => names.has(nameOf(each))), ...requested].map(
+    (each) => ({
+      ...each,
+      count: Math.min(each.count, instancesFor(before, each).length),
+    }),
+  );
   const [adminEpoch, epoch, numUpdates] = versionOf(cib, [0, 0, 0]);
-  return { ...request, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected, demands };
+  return { ...request, version: { adminEpoch, epoch, numUpdates }, heldCib, before, affected, requirements };
 }
 
 /** The stops and the starts of a restart, as their net effects. It writes nothing. */

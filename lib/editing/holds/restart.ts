@@ -10,10 +10,10 @@ import { holdsIn, isHeld } from '../../../cib/merge/holds.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { nameOf } from '../../services/demands.js';
 import { failedStopLines } from '../../services/explain/failure.js';
 import { activeNodes, instancesNamed, isBlocked, type NodesByRole, nodesByRole } from '../../services/presence.js';
 import { requestsSince } from '../../services/requests.js';
+import { nameOf } from '../../services/requirements.js';
 import { dependsOnAgents, MAX_NAMED, OUTAGE_GRACE_MS, type Outage, unmet } from '../../services/unmet.js';
 import { busyAmong, historyOf } from '../../waiting/pending.js';
 import type { Phase } from '../../waiting/phase-timeout.js';
@@ -93,7 +93,7 @@ async function stopAndStart(client: CibClient, waiter: Waiter, plan: RestartPlan
     affected.some((id) => activeNodes(now, id).length > 0) &&
     dependsOnAgents(
       now,
-      outagesIn(plan, now).map(({ demand }) => demand),
+      outagesIn(plan, now).map(({ requirement }) => requirement),
     );
   const after = await waitForIdle(client, announce('start'), {
     needsDc: true,
@@ -129,8 +129,8 @@ function notStopped(plan: RestartPlan, cluster: Cluster): string[] {
 }
 
 /** Only what other commands have asked for since the restart began excuses an instance. */
-const outagesIn = ({ before, demands }: RestartPlan, cluster: Cluster): readonly Outage[] =>
-  unmet(cluster, demands, requestsSince(before, cluster), []).outages;
+const outagesIn = ({ before, requirements }: RestartPlan, cluster: Cluster): readonly Outage[] =>
+  unmet(cluster, requirements, requestsSince(before, cluster), []).outages;
 
 function startProblems(plan: RestartPlan, cluster: Cluster): Problem[] {
   const withdrawn = idsIn(plan, cluster).flatMap((id) => {
@@ -139,10 +139,10 @@ function startProblems(plan: RestartPlan, cluster: Cluster): Problem[] {
     if (activeNodes(cluster, id).length > 0 || !(isGone || isDisabled(resource))) return [];
     return { id, text: `${id} did not start again: another command ${isGone ? 'deleted or renamed' : 'disabled'} it` };
   });
-  const down = outagesIn(plan, cluster).map(({ demand, state }): Problem => {
+  const down = outagesIn(plan, cluster).map(({ requirement, state }): Problem => {
     const what = { 'not running': 'did not start again', 'not promoted': 'was not promoted again' }[state];
-    const text = `${demand.id}${what ? ` ${what}` : `: ${state}`}: see \`crm resource why ${demand.id}\``;
-    return { id: nameOf(demand), text };
+    const text = `${requirement.id}${what ? ` ${what}` : `: ${state}`}: see \`crm resource why ${requirement.id}\``;
+    return { id: nameOf(requirement), text };
   });
   return [...new Map([...withdrawn, ...down].map((problem) => [problem.text, problem])).values()];
 }

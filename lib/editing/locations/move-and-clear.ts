@@ -86,21 +86,22 @@ export async function checkPlacing(
   clear: (moved: State) => Promise<Element | undefined>,
 ): Promise<Placing> {
   const { scheduleConfigured } = await import('../impact/predict.js');
-  const { demandsKeptBy, willRun } = await import('../../services/demands.js');
+  const { requirementsKeptBy, willRun } = await import('../../services/requirements.js');
   const { requestsSince } = await import('../../services/requests.js');
-  const { shortfallsOf } = await import('../../services/shortfalls.js');
+  const { predictedOutages } = await import('../../services/predicted-outages.js');
   const { outageLines, unmet } = await import('../../services/unmet.js');
   const moved = await foreseen(move, constrained);
   if (!isReached(moved.cluster)) throw new MoveRefused('not-moved');
   const cleared = await clear(moved);
   if (!cleared) throw new MoveRefused('moves-back');
   const before = await scheduleConfigured(base, move.now().getTime());
-  const demands = demandsKeptBy(before);
-  const lost = shortfallsOf(await scheduleConfigured(cleared, move.now().getTime()), demands, [], []);
-  if (lost.length > 0) throw new MoveRefused('stops-others', [...new Set(lost.map(({ demand }) => demand.id))]);
+  const requirements = requirementsKeptBy(before);
+  const lost = predictedOutages(await scheduleConfigured(cleared, move.now().getTime()), requirements, [], []);
+  if (lost.length > 0)
+    throw new MoveRefused('stops-others', [...new Set(lost.map(({ requirement }) => requirement.id))]);
   return {
     lostIn(scheduled) {
-      const down = demands.filter((demand) => !willRun(scheduled, demand));
+      const down = requirements.filter((requirement) => !willRun(scheduled, requirement));
       return outageLines(unmet(scheduled, down, requestsSince(before, scheduled), []).outages);
     },
   };

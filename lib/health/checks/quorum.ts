@@ -1,7 +1,7 @@
 /** Checks that all nodes take part, and that quorum survives the loss of any one node. */
 
 import { unfencedProblem } from '../../../cib/cluster/fence.js';
-import { holdOf } from '../../../cib/cluster/held-nodes.js';
+import { heldOutText } from '../../../cib/cluster/held-nodes.js';
 import { defersFencing, runsOnlyCorosync } from '../../../cib/cluster/waits/nodes.js';
 import { waitsOf } from '../../../cib/cluster/waits/waits.js';
 import { crm, onNode, setCorosync } from '../../protection/fixes.js';
@@ -37,9 +37,9 @@ export function* checkQuorum({ cluster, facts, membership, configuredVotes }: Su
       yield finding('node-unclean', `is UNCLEAN, and must be fenced. ${fencing.detail} ${fencing.remedy}`, { node });
       continue;
     }
-    const hold = holdOf(cluster, host);
-    if (hold) {
-      yield finding('node-held', `${hold}: remove the cause first`, { node, fix: crm('cluster', 'start', node) });
+    const heldOut = heldOutText(cluster, host);
+    if (heldOut) {
+      yield finding('node-held', `${heldOut}: remove the cause first`, { node, fix: crm('cluster', 'start', node) });
       continue;
     }
     const remedy =

@@ -1,7 +1,7 @@
 /** The prediction: applies events to a cluster, then plays transitions until it is idle. No input is changed. */
 
 import { attributeOf } from '../../../cib/cluster/attribute-agents.js';
-import { holdOf } from '../../../cib/cluster/held-nodes.js';
+import { heldOutText } from '../../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { cloneOf, isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
@@ -106,7 +106,7 @@ export function baseline(
   for (const node of members) if (!present.includes(node) && node.running.length === 0) world.powerOff(node);
   world.facts.faults = hostFaults(world, cluster);
   // Without quorum, the held nodes have been called already, in vain.
-  if (cluster.quorate) world.facts.held = members.filter((node) => holdOf(cluster, node)).map(({ name }) => name);
+  if (cluster.quorate) world.facts.held = members.filter((node) => heldOutText(cluster, node)).map(({ name }) => name);
   if (!isNew && cluster.changes.some((change) => change.kind === 'node' || !change.blocked))
     world.assumptions.add('the pending actions complete first');
   const maintained = new Set(primitivesOf(cluster).map((primitive) => attributeOf(primitive)));

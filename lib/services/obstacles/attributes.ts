@@ -8,7 +8,7 @@ import { evaluateRule } from '../../../cib/rules/rule.js';
 import { localFromEpoch } from '../../../cib/time/local.js';
 import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Lift } from '../copy.js';
+import type { Excuse } from '../copy.js';
 import { attributeOf, partsOf } from '../explain/rule.js';
 import { byHand, type Edit, idOf } from './edits.js';
 import { row } from './row.js';
@@ -83,10 +83,10 @@ export const RULE = row(
   { kind: 'attribute', end: (at) => supply(at.location, at) },
 );
 
-export const PROMOTION_SCORES: Lift = { text: 'no agent has set a score', apply: (copy) => copy.score(() => true) };
+export const PROMOTION_SCORES: Excuse = { text: 'no agent has set a score', apply: (copy) => copy.score(() => true) };
 
 /** All that agents can change by setting node attributes: a rule on one neither bans a node nor is needed to allow it. */
-export const AGENTS: Lift = {
+export const AGENTS: Excuse = {
   text: 'an agent has not set its attribute',
   apply(copy) {
     PROMOTION_SCORES.apply(copy);

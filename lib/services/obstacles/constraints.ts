@@ -13,15 +13,15 @@ import { type Row, row, type Scopes } from './row.js';
 const LOCK = row('resource', ({ resource: { lockNode } }) => (lockNode ? [{ lockNode }] : []), {
   kind: 'lock',
   settings: ['shutdown-lock'],
-  hold: ({ lockNode }) => ['lock', lockNode.name],
-  wait: ({ lockNode }) => ({ text: absenceOf(lockNode).text }),
+  label: ({ lockNode }) => ['lock', lockNode.name],
+  excuse: ({ lockNode }) => ({ text: absenceOf(lockNode).text }),
   lift: (copy, { lockNode }) => absenceOf(lockNode).apply(copy),
 });
 
 /** A constraint of the configuration is a protection, so nothing ends it. */
 const BAN = row('resource', ({ resource }) => resource.locations.flatMap(bansOf).map((ban) => ({ ban })), {
   kind: 'location',
-  hold: ({ ban }) => [ban.isOfPromotion ? 'ban-promoted' : 'ban', ban.node],
+  label: ({ ban }) => [ban.isOfPromotion ? 'ban-promoted' : 'ban', ban.node],
 });
 
 /** The location constraints whose id says which program has left them. */
@@ -58,9 +58,9 @@ const RELOCATION = row(
   leftBy((id) => isRelocation({ id })),
   {
     kind: 'location',
-    hold: ({ id, nodes: [first] }) =>
+    label: ({ id, nodes: [first] }) =>
       id.startsWith(MOVE_PREFIX) && first && first.score > 0 && ['move', first.node.name],
-    wait: ({ id }) => isBan({ id }) && { text: `the ban ${id} exists` },
+    excuse: ({ id }) => isBan({ id }) && { text: `the ban ${id} exists` },
     finding: ({ id, nodes, resource }) => nodes.length > 0 && leftover(id, 'a move or ban', idOf(resource)),
     lift: (copy, { id }) => removeLocation(id).apply(copy),
     end: ({ cluster, id, resource }) => clearRelocations(ownerOf(cluster, id) ?? idOf(resource)),
@@ -82,7 +82,7 @@ const UNFINISHED_COPY = row(
   leftBy((id) => id.endsWith(UNFINISHED_SUFFIX)),
   {
     kind: 'location',
-    wait: ({ id }) => ({ text: `the ban ${id} exists` }),
+    excuse: ({ id }) => ({ text: `the ban ${id} exists` }),
     end: ({ id, resource }) => afterRepair(`give the copy ${idOf(resource)} parameters of its own`, removeLocation(id)),
   },
 );
@@ -136,9 +136,9 @@ const TICKET = row(
     setBy: ({ id }) => id,
     text: ({ cluster, id, ticket }) =>
       `${ticketText(ticket)} (constraint ${id})${isKnown(cluster, ticket) ? '' : ', and this cluster has never had it'}`,
-    hold: ({ ticket }) => ['ticket', ticket.id],
+    label: ({ ticket }) => ['ticket', ticket.id],
     // A name that the cluster has never had may be mistyped.
-    wait: ({ cluster, ticket }) => ({
+    excuse: ({ cluster, ticket }) => ({
       text: ticketText(ticket),
       defersStart: true,
       isForNew: !isKnown(cluster, ticket),

@@ -27,7 +27,7 @@ const DOUBLE_RUN = row('resource', ({ resource }) => isPrimitive(resource) && is
   kind: 'blocked',
   settings: ['multiple-active'],
   text: ({ resource }) => `${resource.id} is active on several nodes and blocked (multiple-active=block)`,
-  hold: () => ['blocked'],
+  label: () => ['blocked'],
   notice: ({ resource }) => `${idOf(resource)} is still active on ${namesOf(resource.activeNodes)} at once`,
   end: ({ resource }) =>
     stopByHand(resource, resource.activeNodes.slice(1), `all but one of ${namesOf(resource.activeNodes)}`),
@@ -48,7 +48,7 @@ function blockedText(primitive: Primitive): string {
 const BLOCKED = row('resource', ({ resource }) => isPrimitive(resource) && resource.blocked && !isDoubleRun(resource), {
   kind: 'blocked',
   text: ({ resource }) => blockedText(resource as Primitive),
-  hold: () => ['blocked'],
+  label: () => ['blocked'],
 });
 
 const SECRET = row(
@@ -56,7 +56,7 @@ const SECRET = row(
   ({ cluster, resource }) => secretFaults(cluster).filter((each) => each.resource === resource),
   {
     kind: 'secret',
-    hold: ({ node }) => ['secret', node.name],
+    label: ({ node }) => ['secret', node.name],
     finding: (fault) => ({
       code: 'secret-missing',
       text: `${faultText(fault)}, and cannot run it: run \`${remedyText(fault)}\``,
@@ -90,7 +90,7 @@ const THRESHOLD = row(
   {
     kind: 'failure',
     settings: ['migration-threshold'],
-    hold: ({ node }) => ['threshold', node.name],
+    label: ({ node }) => ['threshold', node.name],
     finding({ resource, node }) {
       const count = scoreText(failures(resource, node, { effective: true, contained: true }).failCount);
       const text = `cannot run ${idOf(resource)}: its fail count (${count}) has reached migration-threshold; correct the error before a cleanup`;

@@ -1,6 +1,6 @@
 /** The conditions of a node that no operator has switched. */
 
-import { holdOf } from '../../../cib/cluster/held-nodes.js';
+import { heldOutText } from '../../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
@@ -15,11 +15,11 @@ export const ABSENCE = row('node', ({ node }) => node.unclean || node.pending ||
   state({ cluster, node }) {
     if (node.unclean) return node.online ? 'unclean' : 'unclean (offline, not yet fenced)';
     if (node.pending) return 'pending';
-    return holdOf(cluster, node) ? 'offline (held out by fencing-loop-limit)' : 'offline';
+    return heldOutText(cluster, node) ? 'offline (held out by fencing-loop-limit)' : 'offline';
   },
   // An unclean node has to be fenced first, and a pending one is starting already.
   end({ cluster, node }) {
-    const repair = holdOf(cluster, node) && `remove the cause of the fencings of ${node.name}`;
+    const repair = heldOutText(cluster, node) && `remove the cause of the fencings of ${node.name}`;
     const canStart = cluster.quorate && node.kind === 'cluster' && !node.unclean && !node.pending;
     return canStart && afterRepair(repair, startNodes([node], false));
   },

@@ -4,10 +4,10 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Cause } from '../cause.js';
-import type { Copy, Lift } from '../copy.js';
+import type { Copy, Excuse } from '../copy.js';
 import type { Correction } from '../explain/correction.js';
 import type { Subject } from '../explain/subject.js';
-import type { HoldKind } from '../hold.js';
+import type { LabelKind } from '../obstacle-labels.js';
 import type { Edit } from './edits.js';
 
 /** What a row examines. A subject has all instances and members of a resource, and is scheduled. */
@@ -25,9 +25,9 @@ export interface Columns {
   /** Completes "cannot run on NODE:". */
   state: string;
   /** For `get services`, `describe` and the web UI. Without a subject, that of a resource concerns the member. */
-  hold: readonly [HoldKind, subject?: string];
+  label: readonly [LabelKind, subject?: string];
   /** An operator's next step ends it, so it excuses an outage in a verdict. */
-  wait: Pick<Lift, 'text' | 'defersStart' | 'suspends' | 'isForNew'>;
+  excuse: Pick<Excuse, 'text' | 'defersStart' | 'suspends' | 'isForNew'>;
   /** For health: it is easily forgotten, and can block a recovery. */
   finding: {
     readonly code:

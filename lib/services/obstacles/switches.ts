@@ -43,7 +43,7 @@ const optionSwitch = (
     row('cluster', ({ cluster }) => cluster.options[option], {
       ...cells,
       setBy: ({ cluster }) => clusterOptions(cluster.cib).definitionAt(name, { now: cluster.run.now })?.pair.id,
-      wait: () => ({ text: `${name} is set` }),
+      excuse: () => ({ text: `${name} is set` }),
       end: () => ({
         text: `set the cluster option ${name} to false`,
         corrections: [{ kind: 'option', name, value: 'false' }],
@@ -65,7 +65,7 @@ const MAINTENANCE_MODE = optionSwitch('maintenance-mode', 'maintenance mode', 'm
 const STOP_ALL = optionSwitch('stop-all-resources', 'the stop of all resources', 'stopAll', {
   kind: 'stop-all-resources',
   text: () => 'all resources are disabled (stop-all-resources)',
-  hold: () => ['stop-all-resources'],
+  label: () => ['stop-all-resources'],
 });
 
 const definitionOf = ({ originalXml, cluster }: Resource, name: string) =>
@@ -102,8 +102,8 @@ const TARGET_ROLE = switchOf(
     kind: 'target-role',
     setBy: ({ resource }) => pairOf(resource, 'target-role')?.id,
     text: ({ resource }) => limitText(resource),
-    hold: ({ resource }) => isPrimitive(resource) && [limitOf(resource) === Role.stopped ? 'stop' : 'demote'],
-    wait: ({ resource }) =>
+    label: ({ resource }) => isPrimitive(resource) && [limitOf(resource) === Role.stopped ? 'stop' : 'demote'],
+    excuse: ({ resource }) =>
       limitOf(resource) !== limitOf(resource.parent) && {
         text: `${resource.xml.id} is ${limitOf(resource) === Role.stopped ? 'disabled' : 'demoted'}`,
         defersStart: true,
@@ -144,7 +144,7 @@ function managementSwitch(
     row('resource', ({ resource }) => !resource.managed && [{ pair: suspension(resource, name, normal) }], {
       ...cells,
       setBy: ({ resource }) => pairOf(resource, name)?.id,
-      wait: ({ resource, pair }) => pair && { text: `${resource.xml.id} is ${state}` },
+      excuse: ({ resource, pair }) => pair && { text: `${resource.xml.id} is ${state}` },
       finding({ resource, pair }) {
         if (!pair) return undefined;
         const setting = `${name}=${definitionOf(resource, name)?.value} of ${isDefault(pair) ? 'rsc_defaults' : idOf(resource)}`;
@@ -168,7 +168,7 @@ const MAINTENANCE = managementSwitch(
       if (node) return !blocked && `${id} is active on ${node.name}, which is in maintenance`;
       return !blocked && maintenance && !cluster.options.maintenanceMode && `${id} is in maintenance`;
     },
-    hold: ({ resource }) => isPrimitive(resource) && resource.maintenance && ['maintenance'],
+    label: ({ resource }) => isPrimitive(resource) && resource.maintenance && ['maintenance'],
   },
 );
 
@@ -186,7 +186,7 @@ const UNMANAGED = managementSwitch(
       (cluster.haveFencing || !cluster.options.fencingEnabled) &&
       `${resource.id} is unmanaged (is-managed=false)`,
     // An unmanaged container starts no member, even one that is managed by its own setting.
-    hold: ({ resource }) =>
+    label: ({ resource }) =>
       isUnmanaged(resource) &&
       (isPrimitive(resource) || primitivesIn([resource]).every(({ managed }) => managed)) && ['unmanaged'],
   },
@@ -213,7 +213,7 @@ const nodeSwitch = (name: 'standby' | 'maintenance', cells: Omit<Cells<Scopes['n
   );
 
 const STANDBY = nodeSwitch('standby', {
-  wait: ({ node }) => ({ text: `${node.name} is in standby` }),
+  excuse: ({ node }) => ({ text: `${node.name} is in standby` }),
   finding: ({ node }) => ({
     code: 'node-standby',
     text: 'is in standby mode, so it cannot take over',
@@ -230,7 +230,7 @@ const STANDBY = nodeSwitch('standby', {
 const mustRejoin = ({ kind, online, running }: Node): boolean => kind === 'cluster' && !online && running.length > 0;
 
 const NODE_MAINTENANCE = nodeSwitch('maintenance', {
-  wait: ({ node }) => ({ text: `${node.name} is in maintenance mode`, suspends: true }),
+  excuse: ({ node }) => ({ text: `${node.name} is in maintenance mode`, suspends: true }),
   finding: ({ node }) => ({
     code: 'maintenance',
     text: `is in maintenance mode, ${mustRejoin(node) ? 'and has left resources running; it must rejoin before that mode ends' : 'so it cannot take over'}`,

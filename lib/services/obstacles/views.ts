@@ -6,11 +6,11 @@ import { isPrimitive, outermost, printableId, withinAll } from '../../../cib/clu
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { bansOn, familyOf } from '../bans.js';
 import type { Cause } from '../cause.js';
-import type { Lift } from '../copy.js';
+import type { Excuse } from '../copy.js';
 import { crmCommand, fixText } from '../explain/correction.js';
 import type { Obstacle } from '../explain/explanation.js';
 import type { Subject } from '../explain/subject.js';
-import { holdText, isBanKind, kindOfHold } from '../hold.js';
+import { isBanKind, kindOfLabel, labelText } from '../obstacle-labels.js';
 import { awaitedFencings } from './actions.js';
 import { type Found, obstaclesIn, type Selection } from './table.js';
 
@@ -37,30 +37,30 @@ export function obstaclesOf(subject: Subject): (Obstacle & Pick<Cause, 'setBy'>)
  * @param copies one resource, or all its instances in a clone
  * @param needs those of its account
  */
-export function holdsOn(copies: readonly Resource[], needs: readonly string[] = []): string[] {
+export function obstacleLabels(copies: readonly Resource[], needs: readonly string[] = []): string[] {
   const resources = familyOf(copies).filter(({ removed }) => !removed);
-  const found = copies[0] ? obstaclesIn(copies[0].cluster, 'hold', { resources }) : [];
+  const found = copies[0] ? obstaclesIn(copies[0].cluster, 'label', { resources }) : [];
   const members = resources.filter(isPrimitive).length;
   const counts = new Map<string, number>();
   for (const { value, resource } of found)
     if (isPrimitive(resource)) counts.set(value[0], (counts.get(value[0]) ?? 0) + 1);
-  const holds = found.map(({ value: [kind, subject], resource }) =>
-    holdText(
+  const labels = found.map(({ value: [kind, subject], resource }) =>
+    labelText(
       kind,
       subject ?? (isPrimitive(resource) && counts.get(kind) !== members ? printableId(resource) : undefined),
     ),
   );
-  return [...needs.map((id) => holdText('needs', id)), ...new Set(holds)];
+  return [...needs.map((id) => labelText('needs', id)), ...new Set(labels)];
 }
 
-/** Whether a healthy service has a hold that somebody should end. A routine ban is part of its design. */
-export const awaitsRelease = (service: Resource, holds: readonly string[]): boolean =>
-  holds.some((hold) => !isBanKind(kindOfHold(hold)) && kindOfHold(hold) !== 'needs') ||
-  (holds.length > 0 && bansOn([service]).some(({ isRoutine }) => !isRoutine));
+/** Whether a healthy service has an obstacle that somebody should end. A routine ban is part of its design. */
+export const hasTemporaryObstacle = (service: Resource, labels: readonly string[]): boolean =>
+  labels.some((label) => !isBanKind(kindOfLabel(label)) && kindOfLabel(label) !== 'needs') ||
+  (labels.length > 0 && bansOn([service]).some(({ isRoutine }) => !isRoutine));
 
 /** All that an operator's next step ends. The instances of a clone repeat theirs. */
-export const waitsIn = (cluster: Cluster): Lift[] =>
-  obstaclesIn(cluster, 'wait', everythingIn(cluster)).map(({ value, resource, lift }) => ({
+export const excusesIn = (cluster: Cluster): Excuse[] =>
+  obstaclesIn(cluster, 'excuse', everythingIn(cluster)).map(({ value, resource, lift }) => ({
     ...value,
     ...(resource && { service: outermost(resource).id }),
     apply: lift,

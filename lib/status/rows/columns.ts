@@ -1,6 +1,6 @@
 /** The columns of `crm get`. They give the type of a row, its JSON schema, the order of the text and the help. */
 
-import { hasSubject } from '../../services/hold.js';
+import { hasSubject } from '../../services/obstacle-labels.js';
 import { SERVICE_ACTIVITIES, SERVICE_STATES, stateWord } from '../../services/states.js';
 
 export interface Column {

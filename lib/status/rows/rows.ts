@@ -1,7 +1,7 @@
 /** The state of a cluster as flat rows. */
 import { failureIndex } from '../../../cib/cluster/failcounts.js';
 import { withoutInstance } from '../../../cib/cluster/find.js';
-import { holdOf } from '../../../cib/cluster/held-nodes.js';
+import { heldOutText } from '../../../cib/cluster/held-nodes.js';
 import { historyKey } from '../../../cib/cluster/history/operation.js';
 import { readEntry } from '../../../cib/cluster/history/record.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
@@ -65,7 +65,7 @@ const nodeRows = (cluster: Cluster, selection: RowSelection): Row<'nodes'>[] =>
       id: node.id,
       health: healthOf(cluster, node),
       quorate: node.online && cluster.quorate,
-      held: holdOf(cluster, node) !== undefined,
+      held: heldOutText(cluster, node) !== undefined,
     }));
 
 export function nodeState({ unclean, pending, online, maintenance, standby }: Node): string {

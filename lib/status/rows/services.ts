@@ -10,8 +10,8 @@ import { promotedOf } from '../../../cib/cluster/placement/services.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { accountOf, nodeNames } from '../../services/account.js';
 import { missingIn } from '../../services/down.js';
-import { holdsInColumn } from '../../services/hold.js';
-import { awaitsRelease, holdsOn } from '../../services/obstacles/views.js';
+import { labelsInColumn } from '../../services/obstacle-labels.js';
+import { hasTemporaryObstacle, obstacleLabels } from '../../services/obstacles/views.js';
 import { isSettled, SERVICE_STATES, type ServiceState } from '../../services/states.js';
 import { unmonitoredAmong } from '../../services/unmonitored.js';
 import { activityOf, changesByService } from './activity.js';
@@ -22,7 +22,7 @@ import { type RowSelection, selects } from './selection.js';
 function rankOf(service: Resource, { state, failures, holds, activity }: Row<'services'>): number {
   const unsettled = SERVICE_STATES.indexOf('stopped');
   if (!isSettled(state)) return SERVICE_STATES.indexOf(state as ServiceState) + (activity === null ? 0 : unsettled);
-  return 2 * unsettled + (failures > 0 ? 0 : awaitsRelease(service, holdsInColumn(holds)) ? 1 : 2);
+  return 2 * unsettled + (failures > 0 ? 0 : hasTemporaryObstacle(service, labelsInColumn(holds)) ? 1 : 2);
 }
 
 /** When its last instance, or else its last promoted one, got its role. In seconds since 1970; 0 if unknown. */
@@ -63,7 +63,7 @@ export function serviceRows(
       nodes: nodeNames(instances).join(',') || null,
       promoted: nodeNames(promotedOf(instances)).join(',') || null,
       failures: ownFailures.length,
-      holds: holdsOn([top], needs).join(',') || null,
+      holds: obstacleLabels([top], needs).join(',') || null,
       activity: changes && !isSettled(state) ? activityOf(primitives, changes.get(top.id) ?? [], ownFailures) : null,
       unmonitored: unmonitoredAmong(primitives).join(',') || null,
       missing: missingIn(account).join(',') || null,

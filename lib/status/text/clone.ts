@@ -6,7 +6,7 @@ import type { Clone, Resource } from '../../../cib/cluster/model/resource.js';
 import { parseRole, Role } from '../../../cib/cluster/model/role.js';
 import { isDisabled } from '../../../cib/cluster/target-role.js';
 import { item, list, type Outline } from '../../command/outline.js';
-import { holds, isElsewhere, isFiltered } from '../filter.js';
+import { isElsewhere, isFiltered, testTree } from '../filter.js';
 import { failedProbe, probeText } from '../primitive.js';
 import { ALL, includesNode, isNamed, type Selection, type Show } from '../view.js';
 import { type Describe, descriptionText, managementFlag } from './entry.js';
@@ -55,9 +55,9 @@ function presentation(clone: Clone, instance: Resource, show: Show): Presentatio
   if (show.pending && instance.pendingAction !== undefined) return 'alone';
   if (!isPartlyActive) return !instance.removed && show.inactive ? 'stopped' : 'hidden';
   const special =
-    holds(instance, ({ removed }) => removed, true) ||
-    !holds(instance, ({ managed }) => managed, false) ||
-    holds(instance, ({ failed }) => failed, true);
+    testTree(instance, ({ removed }) => removed, true) ||
+    !testTree(instance, ({ managed }) => managed, false) ||
+    testTree(instance, ({ failed }) => failed, true);
   if (special || !isActive(instance, true)) return 'alone';
   const node = onlyNode(instance);
   if (!node || (!node.online && node.unclean)) return 'alone';

@@ -2,7 +2,7 @@
 import { scoreText } from '../../../cib/number/score.js';
 import { formatInterval } from '../../../cib/time/interval.js';
 import { recentTimeText } from '../../../cib/time/text.js';
-import { holdsInColumn, summarisedHolds } from '../../../lib/services/hold.js';
+import { labelsInColumn, summarisedLabels } from '../../../lib/services/obstacle-labels.js';
 import { type Cell, type Row, shownState, type TableName } from '../../../lib/status/rows/columns.js';
 import type { Console } from '../../console.js';
 import { linesText } from '../../result.js';
@@ -79,8 +79,8 @@ export function rowsTable(
 export function servicesTable(rows: readonly Row<'services'>[], terminal: Terminal, now: number): string {
   const compact = rows.map((row) => ({
     ...row,
-    state: shownState({ ...row, isDown: row.missing !== null }, holdsInColumn(row.holds)),
-    holds: row.holds && summarisedHolds(holdsInColumn(row.holds)).join(','),
+    state: shownState({ ...row, isDown: row.missing !== null }, labelsInColumn(row.holds)),
+    holds: row.holds && summarisedLabels(labelsInColumn(row.holds)).join(','),
     missing: row.state === 'degraded' ? row.missing : null,
     since: row.since && recentTimeText(Date.parse(row.since), now),
   }));

@@ -5,7 +5,7 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { wantedRole } from '../../../cib/cluster/placement/services.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { schedule } from '../../../lib/scheduler/schedule.js';
-import { holdsOn } from '../../../lib/services/obstacles/views.js';
+import { obstacleLabels } from '../../../lib/services/obstacles/views.js';
 import { meta, primitive } from '../../harness/cib.js';
 import { onlineCib } from '../../harness/stepped-cluster.js';
 
@@ -50,7 +50,7 @@ for (const [name, shape] of Object.entries(SHAPES))
         return role;
       });
       const isLimited = reached.some((role) => role !== (isPromotable ? Role.promoted : Role.started));
-      if (isLimited !== holdsOn(cluster.resources).length > 0) wrong.push(`${roles}: wrong holds`);
+      if (isLimited !== obstacleLabels(cluster.resources).length > 0) wrong.push(`${roles}: wrong holds`);
     }
     t.same(wrong, []);
   });

@@ -9,7 +9,7 @@ import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { requiredAfter } from '../../../../lib/outcome/required.js';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
-import { demandsMetBy } from '../../../../lib/services/demands.js';
+import { requirementsMetBy } from '../../../../lib/services/requirements.js';
 import { unmet } from '../../../../lib/services/unmet.js';
 import { SimulatedCluster } from '../../../../lib/simulation/simulated-cluster.js';
 import { simulateTransition } from '../../../../lib/simulation/transition.js';
@@ -83,16 +83,16 @@ t.test('outages', { skip: !CONFORMANCE && NEEDS_CASES }, async (t) => {
     const cib = text.length < MAX_BYTES && (await read(text).catch(ignoreCibError));
     const before = cib && settled(cib);
     if (!before) continue;
-    const ran = demandsMetBy(before);
+    const ran = requirementsMetBy(before);
     const play = async (edit: (configuration: Element) => unknown) => {
       const changed = cib.clone();
       edit(changed.child('configuration') as Element);
       const after = schedule(changed.clone(), { now: NOW });
-      const { demands } = await requiredAfter({ before, after, edits: undefined, impact: undefined });
+      const { requirements } = await requiredAfter({ before, after, edits: undefined, impact: undefined });
       const end = settled(changed);
       return {
-        stops: end && demandsMetBy(end).length < ran.length,
-        fails: end && unmet(end, demands, [], []).outages.length > 0,
+        stops: end && requirementsMetBy(end).length < ran.length,
+        fails: end && unmet(end, requirements, [], []).outages.length > 0,
       };
     };
     const expectExcused = async (name: string, edit: (configuration: Element) => unknown) =>

@@ -2,7 +2,7 @@
 import t from 'tap';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
 import { causesOf } from '../../../../lib/services/causes.js';
-import { type Demand, toRun, toStart } from '../../../../lib/services/demands.js';
+import { type Requirement, toRun, toStart } from '../../../../lib/services/requirements.js';
 import { unmet } from '../../../../lib/services/unmet.js';
 import { findNotices, nodeNotices, statusNotices } from '../../../../lib/status/notices.js';
 import { briefText } from '../../../../lib/why/brief.js';
@@ -201,8 +201,8 @@ t.test('the status has the obstacles that its lists do not show', async (t) => {
 });
 
 t.test('a ticket that the cluster has never had excuses only a new resource', async (t) => {
-  const isExcused = (incident: Incident, demand: Demand): boolean =>
-    unmet(scheduled(incident), [demand]).outages.length === 0;
+  const isExcused = (incident: Incident, requirement: Requirement): boolean =>
+    unmet(scheduled(incident), [requirement]).outages.length === 0;
   t.same(
     [isExcused(TICKET, toRun('x')), isExcused(TICKET, toStart('x')), isExcused(REVOKED, toRun('x'))],
     [false, true, true],

@@ -83,7 +83,7 @@ function serves(cluster: Cluster, isPromoted: boolean): boolean {
 function explainedIn(cluster: Cluster): string[] {
   const subjects = ['x', 'c'].flatMap((id): Subject | [] => subjectNamed(cluster, id) ?? []);
   return subjects.flatMap((subject) =>
-    (['text', 'state', 'hold', 'finding'] as const)
+    (['text', 'state', 'label', 'finding'] as const)
       .flatMap((column) =>
         obstaclesIn(cluster, column, { ...everythingIn(cluster), resources: subject.primitives, subject }),
       )

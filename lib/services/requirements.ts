@@ -13,7 +13,7 @@ import { memoized } from '../../cib/order/memo.js';
 import { lastingExcess } from './excess.js';
 import { destinationOf } from './explain/subject.js';
 
-export interface Demand {
+export interface Requirement {
   /** A configured primitive, an instance of a unique clone, or a bundle without a primitive. */
   readonly id: string;
   readonly count: number;
@@ -24,12 +24,12 @@ export interface Demand {
   readonly isHidden?: boolean;
 }
 
-export const toRun = (id: string): Demand => ({ id, count: 1, isPromoted: false });
-export const toPromote = (id: string): Demand => ({ id, count: 1, isPromoted: true });
-export const toStart = (id: string): Demand => ({ id, count: 1, isNew: true });
+export const toRun = (id: string): Requirement => ({ id, count: 1, isPromoted: false });
+export const toPromote = (id: string): Requirement => ({ id, count: 1, isPromoted: true });
+export const toStart = (id: string): Requirement => ({ id, count: 1, isNew: true });
 
 /** The name of its operations' results. */
-export const nameOf = ({ id }: Demand): string => withoutInstance(id);
+export const nameOf = ({ id }: Requirement): string => withoutInstance(id);
 
 /** Anonymous instances are interchangeable. The other parts of a bundle serve only its replicas. */
 const idsOf = (primitive: Primitive): string[] =>
@@ -44,46 +44,52 @@ const indexOf = memoized((cluster: Cluster) => {
   return index;
 });
 
-export const copiesOf = (cluster: Cluster, { id }: Pick<Demand, 'id'>): Primitive[] => indexOf(cluster).get(id) ?? [];
+export const copiesOf = (cluster: Cluster, { id }: Pick<Requirement, 'id'>): Primitive[] =>
+  indexOf(cluster).get(id) ?? [];
 
-export const instancesFor = (cluster: Cluster, demand: Demand): Instance[] =>
-  copiesOf(cluster, demand)
+export const instancesFor = (cluster: Cluster, requirement: Requirement): Instance[] =>
+  copiesOf(cluster, requirement)
     .flatMap(instancesWithin)
-    .filter(({ isPromoted }) => isPromoted || !demand.isPromoted);
+    .filter(({ isPromoted }) => isPromoted || !requirement.isPromoted);
 
-export const workingCount = (cluster: Cluster, demand: Demand): number =>
-  instancesFor(cluster, demand).filter(({ state }) => state === 'active').length;
+export const workingCount = (cluster: Cluster, requirement: Requirement): number =>
+  instancesFor(cluster, requirement).filter(({ state }) => state === 'active').length;
 
 /** The instances that the scheduler keeps, or has the actions for. */
-export const scheduledCount = (scheduled: Cluster, demand: Demand): number =>
-  copiesOf(scheduled, demand).filter((primitive) => {
+export const scheduledCount = (scheduled: Cluster, requirement: Requirement): number =>
+  copiesOf(scheduled, requirement).filter((primitive) => {
     const next = primitive.managed || !primitive.failed ? destinationOf(primitive) : undefined;
-    return next !== undefined && (!demand.isPromoted || next.role === Role.promoted);
+    return next !== undefined && (!requirement.isPromoted || next.role === Role.promoted);
   }).length;
 
-export const willRun = (scheduled: Cluster, demand: Demand): boolean =>
-  scheduledCount(scheduled, demand) >= demand.count;
+export const willRun = (scheduled: Cluster, requirement: Requirement): boolean =>
+  scheduledCount(scheduled, requirement) >= requirement.count;
 
-/** A demand without the instances that the configuration itself stops, demotes or no longer has. */
-export function allowedBy(cluster: Cluster, demand: Demand): Demand {
-  const copies = copiesOf(cluster, demand).filter(({ removed }) => !removed);
-  if (demand.isHidden && copies.length === 0) return demand;
-  const enabled = copies.filter((each) => (demand.isPromoted ? !isDisabled(each) : targetRole(each) !== Role.stopped));
+/** A requirement without the instances that the configuration itself stops, demotes or no longer has. */
+export function allowedBy(cluster: Cluster, requirement: Requirement): Requirement {
+  const copies = copiesOf(cluster, requirement).filter(({ removed }) => !removed);
+  if (requirement.isHidden && copies.length === 0) return requirement;
+  const enabled = copies.filter((each) =>
+    requirement.isPromoted ? !isDisabled(each) : targetRole(each) !== Role.stopped,
+  );
   const clone = copies[0] && cloneOf(copies[0]);
-  const limit = demand.isPromoted ? (clone?.promotable ? clone.promotedMax : 0) : enabled.length;
-  return { ...demand, count: Math.min(demand.count, enabled.length, limit) };
+  const limit = requirement.isPromoted ? (clone?.promotable ? clone.promotedMax : 0) : enabled.length;
+  return { ...requirement, count: Math.min(requirement.count, enabled.length, limit) };
 }
 
 /** What is in service, for each role, unless it stays active too often. */
-export const demandsMetBy = (cluster: Cluster): Demand[] =>
+export const requirementsMetBy = (cluster: Cluster): Requirement[] =>
   [...new Set(primitivesOf(cluster).flatMap(idsOf))]
     .filter((id) => lastingExcess(copiesOf(cluster, { id })).length === 0)
     .flatMap((id) => [toRun(id), toPromote(id)])
-    .map((demand) => ({ ...demand, count: instancesFor(cluster, demand).filter(isInService).length }))
+    .map((requirement) => ({ ...requirement, count: instancesFor(cluster, requirement).filter(isInService).length }))
     .filter(({ count }) => count > 0);
 
 /** What is in service, and is not about to stop anyway. */
-export const demandsKeptBy = (scheduled: Cluster): Demand[] =>
-  demandsMetBy(scheduled)
-    .map((demand) => ({ ...demand, count: Math.min(demand.count, scheduledCount(scheduled, demand)) }))
+export const requirementsKeptBy = (scheduled: Cluster): Requirement[] =>
+  requirementsMetBy(scheduled)
+    .map((requirement) => ({
+      ...requirement,
+      count: Math.min(requirement.count, scheduledCount(scheduled, requirement)),
+    }))
     .filter(({ count }) => count > 0);
