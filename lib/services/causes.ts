@@ -10,11 +10,11 @@ import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { memoized } from '../../cib/order/memo.js';
 import { schedule } from '../scheduler/schedule.js';
 import { bansOn } from './bans.js';
-import { type Cause, NODE_STATES } from './cause.js';
+import { type Cause, flattened, NODE_STATES } from './cause.js';
 import { dependenciesOf } from './explain/chain.js';
 import type { NodeAccount, Part } from './explain/explanation.js';
 import { blockersOf } from './explain/prerequisites.js';
-import { constraintOf, ruleFacts } from './explain/rule.js';
+import { agentsOfRule, constraintOf, ruleFacts } from './explain/rule.js';
 import { scoresOf, statesOf, withoutRepeatedFailures } from './explain/scores.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from './explain/subject.js';
 import { obstaclesOf } from './obstacles/views.js';
@@ -36,6 +36,7 @@ export function causesOf(cluster: Cluster, id: string, node?: string): Cause[] {
 function trace(subject: Subject, node: string | undefined, seen: Set<string>): Cause[] {
   if (seen.has(subject.id)) return [];
   seen.add(subject.id);
+  const { cluster } = subject.resource;
   const all = obstaclesOf(subject).map((each): Cause => ({ ...each, resource: each.resource ?? subject.id }));
   const awaitsGuest = missingGuestOf(subject).length > 0;
   const obstacles = all.filter(({ kind }) => kind !== 'no-node' && !(awaitsGuest && kind === 'ordering'));
@@ -48,11 +49,25 @@ function trace(subject: Subject, node: string | undefined, seen: Set<string>): C
     .flatMap((account) => nodeCauses(subject, account, hasOtherCause, seen))
     // The states of the nodes are reported once, with the first resource of the chain.
     .filter(({ kind }) => inherited.length === 0 || !NODE_STATES.includes(kind));
-  const own = [...bans, ...(isUnpromoted ? promotionBans(subject) : [])];
+  const own = [...withStoppedAgents(cluster, bans, obstacles, seen), ...(isUnpromoted ? promotionBans(subject) : [])];
   // The failure itself comes before its effect.
   const isLate = ({ kind }: Cause): number => Number(kind === 'fatal');
   const causes = [...inherited, ...obstacles, ...own].sort((a, b) => isLate(a) - isLate(b));
   return causes.length > 0 ? causes : all;
+}
+
+/** A rule on the attribute of an agent that is down follows from the agent's causes. It is no news if those are the obstacles. */
+function withStoppedAgents(cluster: Cluster, bans: Cause[], obstacles: readonly Cause[], seen: Set<string>): Cause[] {
+  const rules = new Set(bans.flatMap(({ kind, setBy }) => (kind === 'location' && setBy) || []));
+  const causesOfAgents = (rule: string): Cause[] =>
+    agentsOfRule(cluster, rule).flatMap(({ xml }) => causesIfDown(cluster, xml.id, seen) ?? []);
+  const byRule = new Map([...rules].map((rule) => [rule, causesOfAgents(rule)]));
+  return bans.flatMap((ban) => {
+    const because = byRule.get(ban.setBy ?? '');
+    if (!because?.length) return ban;
+    const isNews = flattened(because).some(({ text }) => !obstacles.some((each) => each.text === text));
+    return isNews ? { ...ban, because } : [];
+  });
 }
 
 /**

@@ -1,45 +1,27 @@
 /** An explanation in at most ten lines, for an operator on call. `text.ts` has the full one. */
 
+import { withoutInstance } from '../../cib/cluster/find.js';
 import { waitSummary } from '../../cib/cluster/waits/wait.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { firstOf } from '../../cib/order/lists.js';
-import { recentTimeText } from '../../cib/time/text.js';
 import { fixText } from '../services/explain/correction.js';
-import type { Explanation, Failure, LastChange, SettingAuthor } from '../services/explain/explanation.js';
+import type { Explanation, Failure } from '../services/explain/explanation.js';
 import { logsCommand, outputHeading } from '../services/explain/output-text.js';
 import { stateWord } from '../services/states.js';
 import { areTransient } from './explain.js';
+import { authorLines, authorText, sinceText, timeText, triggerLines } from './past-text.js';
 import { stagedPrefix, verdictOf } from './text.js';
 
 const MAX_LINES = 10;
 const LABEL_WIDTH = 'Waiting: '.length;
 const MAX_NAMES = 4;
-const MAX_EDITS = 2;
+const MAX_COSTS = 2;
 
 /** Lines under a label. Where they do not all fit, a section keeps its first ones, at least `least`. */
 interface Section {
   readonly label: string;
   readonly lines: readonly string[];
   readonly least: number;
-}
-
-const UNITS = [
-  ['d', 86_400],
-  ['h', 3600],
-  ['m', 60],
-] as const;
-
-function spanText(milliseconds: number): string {
-  const seconds = Math.max(0, Math.round(milliseconds / 1000));
-  const [unit, size] = UNITS.find(([, each]) => seconds >= 2 * each) ?? ['s', 1];
-  return `${Math.floor(seconds / size)}${unit}`;
-}
-
-const timeText = (time: string, now: number): string => recentTimeText(Date.parse(time), now);
-
-function sinceText({ since }: Explanation, now: number): string {
-  if (!since) return '';
-  return ` since ${timeText(since.time, now)}${since.isExact ? '' : ' or earlier'} (${spanText(now - Date.parse(since.time))})`;
 }
 
 function headline(explanation: Explanation, now: number): string {
@@ -61,9 +43,14 @@ function headline(explanation: Explanation, now: number): string {
   return verdictOf(explanation, since).replace(/(?<= is )running\.$/, places);
 }
 
-function failureText({ resource, operation, nodes, error, time, failCount, isCause }: Failure, now: number): string {
+function failureText(failure: Failure, now: number): string {
+  const { resource, operation, nodes, error, time, failCount, threshold, isCause } = failure;
   const isCounted = failCount < INFINITY_SCORE && (failCount > nodes.length || (isCause && operation === 'monitor'));
-  const notes = [...(isCounted ? [`fail count ${failCount}`] : []), ...(time && !isCause ? [timeText(time, now)] : [])];
+  const notes = [
+    isCounted && `fail count ${failCount}`,
+    isCause && threshold && `migration-threshold=${threshold}`,
+    !isCause && time && timeText(time, now),
+  ].filter(Boolean);
   const where = firstOf(nodes, MAX_NAMES);
   return `${operation} of ${resource} failed on ${where}: ${error}${notes.length > 0 ? ` (${notes.join(', ')})` : ''}`;
 }
@@ -78,37 +65,16 @@ function outputLines({ outputs = [], failures }: Explanation): string[] {
   });
 }
 
-function authorText({ revision, user, time, command, comment }: LastChange | SettingAuthor, now: number): string {
-  const when = `${timeText(time, now)} (${spanText(now - Date.parse(time))} ago)`;
-  return `${revision} by ${user} at ${when}: ${comment ?? command}`;
-}
-
 /** Whether the outage began with this failure. */
 const isTrigger = ({ operation, resource, nodes }: Failure, { trigger }: Explanation): boolean =>
-  nodes.some((node) => trigger?.text.replace(/:\d+ on /, ' on ').startsWith(`${operation} of ${resource} on ${node} `));
-
-function triggerLines(explanation: Explanation, now: number): string[] {
-  const { trigger, change, failures } = explanation;
-  if (!trigger || failures.some((each) => each.isCause && isTrigger(each, explanation))) return [];
-  const [title, details] = change?.isCause
-    ? [`commit ${change.revision} by ${change.user}: ${change.comment ?? change.command}`, change.edits]
-    : [trigger.text, trigger.chain];
-  return [
-    `${timeText(trigger.time, now)} ${title}`,
-    ...(details.length > 0 ? [details.slice(0, MAX_EDITS).join('; ')] : []),
-  ];
-}
-
-/** The trigger has named its own author. */
-const authorLines = ({ authors = [], change }: Explanation, now: number): string[] =>
-  authors
-    .filter(({ revision }) => !change?.isCause || revision !== change.revision)
-    .map((author) => `${author.id} in ${authorText(author, now)}`);
+  trigger?.operation === operation &&
+  withoutInstance(trigger.resource ?? '') === resource &&
+  nodes.includes(trigger.node ?? '');
 
 function fixLines({ remedy, waits }: Explanation): string[] {
   if (!remedy) return waits?.[0] ? [waits[0].remedy] : [];
   const { change, repair, command, commands, result, cost } = remedy;
-  const effects = [result, ...(cost.length > 0 ? [`but ${firstOf(cost, MAX_EDITS)}`] : [])].join(', ');
+  const effects = [result, ...(cost.length > 0 ? [`but ${firstOf(cost, MAX_COSTS)}`] : [])].join(', ');
   if (command === '') return [`${change}; then ${effects}`];
   if (repair === undefined) return [command, `then ${effects}`];
   return [fixText(repair, commands), ...(cost.length > 0 ? [`then ${effects}`] : [])];
@@ -130,10 +96,11 @@ export function briefText(explanation: Explanation, now: number): string {
     failures
       .filter((each) => each.isCause === isCause && (isCause || !isTrigger(each, explanation)))
       .map((each) => failureText(each, now));
+  const isTriggerACause = failures.some((each) => each.isCause && isTrigger(each, explanation));
   const isWell = runs && explanation.missing.length === 0;
   const more = [['crm resource why', resource, node, '--full'].filter(Boolean).join(' '), logsCommand(outputs)];
   const sections: Section[] = [
-    { label: 'Trigger', lines: triggerLines(explanation, now), least: 1 },
+    { label: 'Trigger', lines: isTriggerACause ? [] : triggerLines(explanation, now), least: 1 },
     {
       label: isWell ? 'Note' : 'Cause',
       lines: [...failureLines(true), ...reasons, ...tolerance].slice(0, 4),

@@ -30,7 +30,7 @@ export async function withChanges(
     commit || explanation.failures.length === 0 ? [commit] : changesOf(journal, subject.resource.xml.id ?? subject.id);
   const isUndoWanted = commit && isUndoBetter(subject, explanation, commit) && !commit.objects?.some(isProtection);
   const undo = isUndoWanted && (await undoOf(subject, journal, commit).catch(ignoreCibError));
-  const authors = (explanation.settings ?? []).flatMap((id) => authorOf(id, journal) ?? []);
+  const authors = authorsOf(explanation.settings ?? [], journal);
   return {
     ...explanation,
     ...(last && { change: lastChangeOf(last, last === commit, secret) }),
@@ -45,13 +45,18 @@ function triggeringCommit(journal: Journal, { trigger }: Explanation): PastChang
   return undefined;
 }
 
-/** The last change of any part of a constraint or setting. */
-function authorOf(id: string, { cib: current, entries }: Journal): SettingAuthor | undefined {
+/** The last change of any part of each constraint or setting. */
+function authorsOf(ids: readonly string[], { cib: current, entries }: Journal): SettingAuthor[] {
+  if (ids.length === 0) return [];
   const cib = current.clone();
-  const element = [...(cib.child('configuration')?.walk() ?? [])].find((each) => each.id === id);
-  const authors = element ? blame(element, { cib, entries }).flatMap(({ by }) => by ?? []) : [];
-  const last = authors.sort((a, b) => a.time.localeCompare(b.time)).at(-1);
-  return last && { id, ...last };
+  const elements = [...cib.walk()].filter(({ id = '' }) => ids.includes(id));
+  const owners = elements.flatMap((element) => [...element.walk()].flatMap(({ id }) => (id ? element.id : [])));
+  const blamed = blame(elements, { cib, entries });
+  return ids.flatMap((id) => {
+    const authors = blamed.flatMap(({ by }, at) => (owners[at] === id && by) || []);
+    const last = authors.sort((a, b) => a.time.localeCompare(b.time)).at(-1);
+    return last ? { id, ...last } : [];
+  });
 }
 
 /**

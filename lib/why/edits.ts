@@ -1,16 +1,15 @@
 /** The edits that `why` tries. None removes a protection: see docs/design/obstacles.md. */
 
-import { agentSetting } from '../../cib/cluster/attribute-agents.js';
 import { confinesClone } from '../../cib/cluster/confined-clone.js';
 import { whereActive } from '../../cib/cluster/kinds/status.js';
-import { outermost, primitivesOf, topResource, withAncestors, within } from '../../cib/cluster/model/relations.js';
+import { outermost, topResource, withAncestors, within } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { INFINITY_SCORE } from '../../cib/number/score.js';
 import { moveIds } from '../../cib/references/relocation.js';
 import { sectionIn } from '../../cib/view/view.js';
 import { Element } from '../../cib/xml/element.js';
 import type { NodeAccount } from '../services/explain/explanation.js';
-import { attributeOf, constraintOf, partsOf } from '../services/explain/rule.js';
+import { agentsOfRule, constraintOf } from '../services/explain/rule.js';
 import { blockedStopOf, type Subject, subjectNamed } from '../services/explain/subject.js';
 import { type Edit, idOf, removeLocation, setMeta } from '../services/obstacles/edits.js';
 import { obstaclesIn } from '../services/obstacles/table.js';
@@ -25,14 +24,13 @@ export interface Question {
 /** The resources for which one waits: its prerequisites, and the agents that set its rules' attributes. */
 function needsOf(resource: Resource): Resource[] {
   const { cluster, thisWithColocations, locations, children } = resource;
-  const names = locations.flatMap(({ id }) => partsOf(cluster, id).flatMap((part) => attributeOf(part) ?? []));
   return [
     ...thisWithColocations.map(({ primary }) => primary),
     ...cluster.orderings.flatMap(
       (each) => (each.constraint && each.thenResource === resource && each.firstResource) || [],
     ),
     ...(children.length === 0 ? (blockedStopOf(resource)?.holders ?? []) : []),
-    ...names.flatMap((name) => agentSetting(primitivesOf(cluster), name)?.primitive ?? []),
+    ...locations.flatMap(({ id }) => agentsOfRule(cluster, id)),
   ];
 }
 

@@ -32,6 +32,8 @@ export function failuresOf({ primitives, resource: { cluster } }: Subject, cause
         .sort()
         .at(-1);
       const counts = same.map((row) => row.fail_count);
+      const threshold = banned.find(({ id }) => withoutInstance(id) === resource)?.migrationThreshold ?? 0;
+      const isReached = counts.some((count) => threshold > 0 && count >= threshold && count < INFINITY_SCORE);
       return {
         resource,
         operation: operationOf(first),
@@ -42,6 +44,7 @@ export function failuresOf({ primitives, resource: { cluster } }: Subject, cause
           INFINITY_SCORE,
           counts.reduce((sum, count) => sum + count),
         ),
+        ...(isReached && { threshold }),
         isCause: causing.has(resource) && same.some((row) => bans.some(({ node = row.node }) => node === row.node)),
       };
     })

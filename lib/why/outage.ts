@@ -3,10 +3,10 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { ignoreCibError } from '../../cib/result/error.js';
-import { withClient } from '../clients/with-client.js';
+import type { Analysis } from '../history/incidents/analysis.js';
 import { timeText } from '../history/incidents/incident.js';
 import { recordedOperations } from '../history/incidents/read/cib-history.js';
-import { type EventAccess, type EventContext, openEventAccess } from '../history/live/access.js';
+import type { EventAccess } from '../history/live/access.js';
 import type { Explanation } from '../services/explain/explanation.js';
 
 export type Onset = Pick<Explanation, 'since' | 'trigger'>;
@@ -19,24 +19,40 @@ const PERIODS_MS = [HOUR_MS, 24 * HOUR_MS, 10_000 * HOUR_MS];
 const absentIn = ({ state, missing, standings }: Explanation): readonly string[] =>
   state === 'stopped' ? standings.map(({ resource }) => withoutInstance(resource)) : missing;
 
-async function loggedOnset(access: EventAccess, cluster: Cluster, explanation: Explanation, secret?: RegExp) {
-  const [{ Analysis }, { recentEvidence }] = await Promise.all([
-    import('../history/incidents/analysis.js'),
-    import('../history/incidents/read/cluster.js'),
-  ]);
+/** The analysis of the last period, or undefined if the logs of all nodes cannot be read. */
+export type OutageLog = (periodMs: number) => Promise<Analysis | undefined>;
+
+/** Reads each period once, for any number of questions. */
+export function outageLog(access: EventAccess, { cib, run }: Cluster, secret: RegExp | undefined): OutageLog {
+  const read = async (period: number): Promise<Analysis | undefined> => {
+    const [{ Analysis }, { recentEvidence }] = await Promise.all([
+      import('../history/incidents/analysis.js'),
+      import('../history/incidents/read/cluster.js'),
+    ]);
+    const { evidence, isComplete } = await recentEvidence(access, { cib, now: run.now }, period);
+    return isComplete ? new Analysis(evidence, secret) : undefined;
+  };
+  const analyses = new Map<number, Analysis | undefined>();
+  return async (period) => {
+    if (!analyses.has(period)) analyses.set(period, await read(period).catch(ignoreCibError));
+    return analyses.get(period);
+  };
+}
+
+async function loggedOnset(log: OutageLog, cluster: Cluster, explanation: Explanation): Promise<Onset | undefined> {
   let onset: Onset | undefined;
   for (const period of PERIODS_MS) {
-    const { evidence, isComplete } = await recentEvidence(access, { cib: cluster.cib, now: cluster.run.now }, period);
-    if (!isComplete) break;
-    const analysis = new Analysis(evidence, secret);
+    const analysis = await log(period);
+    if (!analysis) break;
     // A service is down with its first member, and stopped with its last.
     const outage = analysis.ongoing(absentIn(explanation)).at(explanation.state === 'stopped' ? -1 : 0);
     if (!outage || (outage.onset.isCoarse === true && outage.start < cluster.run.now - period)) continue;
     // Unless the logs show it running, they may begin in the middle of its outage.
     const isExact = outage.lastSeen !== undefined;
     const { cause, chain } = await analysis.traceOf(outage);
-    const { kind, time, text, revision } = cause;
-    const trigger = isExact && kind !== 'unknown' ? { kind, time, text, revision, chain } : undefined;
+    const { kind, time, text, node, resource, operation, revision } = cause;
+    const isKnown = isExact && kind !== 'unknown';
+    const trigger = isKnown && { kind, time, text, node, resource, operation, revision, chain };
     onset = { since: { time: timeText(outage.start), isExact }, ...(trigger && { trigger }) };
     if (trigger) break;
   }
@@ -55,15 +71,9 @@ function boundInCib({ cib, nodes }: Cluster, explanation: Explanation): Onset | 
   return { since: { time: timeText(Math.max(...operations.map(({ at }) => at))), isExact: false } };
 }
 
-/** @param hasLog the CIB is that of a running cluster */
-export async function onsetOf(
-  context: EventContext,
-  cluster: Cluster,
-  explanation: Explanation,
-  { hasLog, secret }: { readonly hasLog: boolean; readonly secret: RegExp | undefined },
-): Promise<Onset | undefined> {
+/** Without a log, there is only a bound. */
+export async function onsetOf(cluster: Cluster, explanation: Explanation, log?: OutageLog): Promise<Onset | undefined> {
   if (absentIn(explanation).length === 0) return undefined;
-  const read = (access: EventAccess) => loggedOnset(access, cluster, explanation, secret);
-  const logged = hasLog ? await withClient(openEventAccess(context), read).catch(ignoreCibError) : undefined;
+  const logged = log && (await loggedOnset(log, cluster, explanation).catch(ignoreCibError));
   return logged ?? boundInCib(cluster, explanation);
 }

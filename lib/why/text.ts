@@ -1,11 +1,13 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { timingText, type Wait, waitLines } from '../../cib/cluster/waits/wait.js';
 import { scoreText } from '../../cib/number/score.js';
+import { printable } from '../os/logging/printable.js';
 import type { Explanation, NodeAccount, Part, Standing } from '../services/explain/explanation.js';
 import { outputLines } from '../services/explain/output-text.js';
 import { withoutRepeatedFailures } from '../services/explain/scores.js';
 import { isFaulty, stateWord } from '../services/states.js';
 import { areTransient, type ExplainOptions } from './explain.js';
+import { authorLines, triggerLines } from './past-text.js';
 
 /** More would push the suggested change off the first screen. */
 const MAX_CAUSES = 6;
@@ -19,11 +21,15 @@ const textOf = (paragraphs: readonly (readonly string[])[]): string =>
     .map((lines) => `${lines.join('\n')}\n`)
     .join('\n');
 
-type TextOptions = Pick<ExplainOptions, 'remedy'>;
+interface TextOptions extends Pick<ExplainOptions, 'remedy'> {
+  /** Milliseconds since 1970. Without it, the text omits the past. */
+  readonly now?: number;
+}
 
 /** An explanation as sentences: the verdict, its causes and the fix, then a paragraph for each kind of detail. */
 export function explanationText(explanation: Explanation, options: TextOptions = {}): string {
   const { standings, nodes, tie, obstacles, node, runs, remedy, chain, tolerance = [] } = explanation;
+  const { now } = options;
   const states = standings.map((each) => standingText(each, runningOf(each, explanation)));
   const noted = obstacles.filter(({ kind }) => kind !== 'no-node').map(({ text }) => text);
   const causes = runs ? noted : explanation.causes;
@@ -32,6 +38,8 @@ export function explanationText(explanation: Explanation, options: TextOptions =
   const summary = [
     [`${stagedPrefix(explanation)}${verdictOf(explanation)}`, ...(isSettled ? states.map((line) => `  ${line}`) : [])],
     section(runs ? 'Notes:' : 'Cause:', causes.slice(0, MAX_CAUSES)),
+    section('Trigger:', now === undefined ? [] : triggerLines(explanation, now).map((line) => printable(line))),
+    section('Set by:', now === undefined ? [] : authorLines(explanation, now).map((line) => printable(line))),
     waitLines(explanation.waits ?? []),
     outputLines(explanation.outputs),
     remedyLines(explanation, options),

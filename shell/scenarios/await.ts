@@ -110,5 +110,10 @@ async function whyOf(
     import('../../lib/why/brief.js'),
   ]);
   const cluster = schedule(cib, { now: run.now, explain: true });
-  return briefText(await answerWhy(session, cluster, { resource, node, secret: await secretNames(session) }), run.now);
+  const [answer] = await answerWhy(session, cluster, {
+    resources: [resource],
+    node,
+    secret: await secretNames(session),
+  });
+  return answer && briefText(answer, run.now);
 }

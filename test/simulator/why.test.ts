@@ -72,7 +72,7 @@ class Call extends Shop {
         typeof answerWhy
       >[0];
       const cluster = schedule(await queryCib(client), { now, explain: true });
-      return answerWhy(context, cluster, { resource: 'shop', secret: SECRET_NAMES });
+      return (await answerWhy(context, cluster, { resources: ['shop'], secret: SECRET_NAMES }))[0] as Explanation;
     };
     const answer = ask().finally(() => {
       program.isDone = true;

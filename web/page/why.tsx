@@ -4,6 +4,7 @@ import type { ClusterView } from '../view/view.js';
 import { useCommands } from './change.js';
 import { useQuery } from './query.js';
 import { useMay } from './rights.js';
+import { timeText } from './time.js';
 
 interface Props {
   readonly resource: string;
@@ -16,7 +17,7 @@ export function Why({ resource, view }: Props) {
   const found = useQuery<Explanation>(`why?resource=${encodeURIComponent(resource)}`, [view.resources, view.summary]);
   if (found === undefined) return <p class="soft">Analyzing the placement …</p>;
   if (typeof found === 'string') return <p class="problem">{found}</p>;
-  const { runs, causes, obstacles, chain, nodes } = found;
+  const { runs, causes, obstacles, chain, nodes, placement = [] } = found;
   const waits = view.summary[0]?.waits?.filter((wait) =>
     found.waits?.some((own) => own.kind === wait.kind && own.node === wait.node && own.resource === wait.resource),
   );
@@ -24,12 +25,13 @@ export function Why({ resource, view }: Props) {
     <section>
       <h3>{runs ? 'Placement' : 'Why it is not running'}</h3>
       <ul class="plain">
-        {(runs ? obstacles.map(({ text }) => text) : causes).map((text, at) => (
+        {(runs ? [...obstacles.map(({ text }) => text), ...placement] : causes).map((text, at) => (
           <li key={text} class={!runs && at === 0 ? 'problem' : ''}>
             {text}
           </li>
         ))}
       </ul>
+      <Origin explanation={found} />
       {waits?.map(({ text, advice }) => (
         <p key={text}>
           {text}. {advice}
@@ -44,6 +46,24 @@ export function Why({ resource, view }: Props) {
         <NodeScores key={account.node} account={account} />
       ))}
     </section>
+  );
+}
+
+/** What began the outage, and who has set what blocks the recovery. */
+function Origin({ explanation: { trigger, authors = [] } }: { readonly explanation: Explanation }) {
+  return (
+    <>
+      {trigger && (
+        <p>
+          Trigger at {timeText(Date.parse(trigger.time))}: {trigger.text}
+        </p>
+      )}
+      {authors.map(({ id, user, time, command, comment }) => (
+        <p key={id} class="soft">
+          {id} was set by {user} at {timeText(Date.parse(time))}: {comment ?? command}
+        </p>
+      ))}
+    </>
   );
 }
 

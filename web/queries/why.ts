@@ -1,9 +1,9 @@
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { withOutputs } from '../../lib/history/live/explanation-outputs.js';
+import { configuredSecrets } from '../../lib/command/crm-conf.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
 import type { Explanation, Remedy } from '../../lib/services/explain/explanation.js';
-import { explain } from '../../lib/why/explain.js';
+import { answerWhy } from '../../lib/why/answer.js';
 import { pcsArguments, pcsCommand } from '../../tools/pcs/resource/why.js';
 import { readCib } from '../access.js';
 import { isAllowed } from '../change/commands.js';
@@ -21,23 +21,22 @@ export async function explainPlacement(
 ): Promise<Explanation> {
   const { root } = await upgradeConfigured(await readCib(client));
   const cluster = schedule(root, { now, explain: true });
-  const explanation = explain(cluster, resource, undefined, {
+  // pcsd runs as root, so the user's name decides on access to the event log.
+  const context = { env: { ...process.env, CIB_user: user }, cib: async () => client };
+  const [explanation] = (await answerWhy(context, cluster, {
+    resources: [resource],
+    secret: configuredSecrets(),
     commandOf: pcsCommand,
     argumentsOf: pcsArguments,
     program: 'pcs',
-    isLive: true,
-  });
-  const remedy = explanation.remedy && (await offered(explanation.remedy));
-  // pcsd runs as root, so the user's name decides on access to the event log.
-  return withOutputs({ env: { ...process.env, CIB_user: user }, cib: async () => client }, cluster, {
-    ...explanation,
-    ...(remedy && { remedy }),
-  });
+  })) as [Explanation];
+  return explanation.remedy ? { ...explanation, remedy: await offered(explanation.remedy) } : explanation;
 }
 
 /** A remedy keeps its `arguments` only if the page can run them. */
 async function offered(remedy: Remedy): Promise<Remedy> {
-  const { arguments: lines = [], ...rest } = remedy;
+  const { arguments: lines, ...rest } = remedy;
+  if (!lines) return remedy;
   if (withOperations({ kind: 'commands', lines }).kind === 'operation') return remedy;
   return (await Promise.all(lines.map(isAllowed))).every(Boolean) ? remedy : rest;
 }

@@ -20,13 +20,13 @@ export interface Blamed {
 }
 
 /**
- * The last change of each part of an object, in document order. Parts are matched by the rules of the merge, so a
+ * The last change of each part of these objects, in document order. Parts are matched by the rules of the merge, so a
  * rename or a regenerated id does not count as a change, and a constraint's parts change together.
  * A pattern that a rename rewrote does count.
- * @param object an element of the journal's CIB, which this function may rewind in place
+ * @param objects elements of the journal's CIB, which this function may rewind in place
  */
-export function blame(object: Element, { cib, entries }: Journal): Blamed[] {
-  const parts = [...object.walk()].filter(({ id }) => id !== undefined);
+export function blame(objects: readonly Element[], { cib, entries }: Journal): Blamed[] {
+  const parts = objects.flatMap((each) => [...each.walk()]).filter(({ id }) => id !== undefined);
   const lines: Blamed[] = parts.map(lineOf);
   /** The parts not yet attributed, by line, as of the revision reached so far. */
   const unattributed = new Map(parts.entries());

@@ -31,6 +31,7 @@ const CAUSE_FIELDS = {
   text: text(),
   node: maybe(text()),
   resource: maybe(text('The resource that failed')),
+  operation: maybe(text('The operation that failed')),
   revision: maybe(text('Of a commit or rollback')),
   user: maybe(text('Author of a commit')),
   comment: maybe(text('Comment of a commit')),

@@ -136,6 +136,7 @@ const FAILURE = object({
   error: text("The agent's own message, or else the result"),
   time: maybe(text('Of the latest; ISO 8601')),
   failCount: number('The sum for these nodes; INFINITY is 1000000'),
+  threshold: maybe(number('The migration-threshold, if a fail count has reached it')),
   isCause: flag('It keeps the resource from running'),
 });
 
@@ -155,6 +156,9 @@ const TRIGGER = object(
     kind: text('As in the cause of `history why`'),
     time: text('ISO 8601'),
     text: text(),
+    node: maybe(text()),
+    resource: maybe(text('The resource that failed')),
+    operation: maybe(text('The operation that failed')),
     revision: maybe(text('Of a commit or rollback')),
     chain: list('link', text(), 'From the trigger to this resource'),
   },

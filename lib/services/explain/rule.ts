@@ -4,6 +4,7 @@ import { agentSetting } from '../../../cib/cluster/attribute-agents.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { sectionEntries } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
 
@@ -20,6 +21,12 @@ export function partsOf({ cib }: Cluster, id: string): Element[] {
 /** Omits `#uname`, since the output already names the node. */
 export const attributeOf = (part: Element): string | undefined =>
   [part.get('attribute'), part.get('score-attribute')].find((name) => name !== undefined && name !== '#uname');
+
+/** The resources whose agents set the attributes of a location rule. */
+export const agentsOfRule = (cluster: Cluster, id: string): Primitive[] =>
+  partsOf(cluster, id)
+    .flatMap((part) => attributeOf(part) ?? [])
+    .flatMap((name) => agentSetting(primitivesOf(cluster), name)?.primitive ?? []);
 
 /** For example ` (mounted ne yes; here mounted=no)`. Empty unless the ID is that of a rule on node attributes. */
 export function ruleFacts(cluster: Cluster, id: string, node: Node): string {

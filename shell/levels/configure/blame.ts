@@ -28,7 +28,7 @@ export const BLAME = command({
     await loadTables(session);
     const masked = (part: Blamed): Blamed =>
       part.value === undefined ? part : { ...part, value: maskedValue(part.name ?? part.element, part.value, secret) };
-    const parts = blame(found.element, journal).filter((part) => !value || part.id === value.element.id);
+    const parts = blame([found.element], journal).filter((part) => !value || part.id === value.element.id);
     for (const gap of gapsIn(journal.entries))
       if (parts.some(({ by }) => by?.revision === revisionOf(gap.sync.to))) session.say('warning', gapText(gap));
     const shown = parts.map(masked);

@@ -41,25 +41,18 @@ export const WHY = command({
     const secret = await secretNames(session);
     const isStaged = staging !== undefined;
     const committed = isStaged ? schedule(await currentCib(session), { now }) : undefined;
-    const explanations: Explanation[] = [];
-    for (const resource of ids) {
-      const found = await answerWhy(session, cluster, {
-        resource,
-        node,
-        secret,
-        isStaged,
-        isSimulated: note !== undefined,
-      });
-      const before = committed && subjectNamed(committed, resource);
-      explanations.push(
-        isStaged && (!before || isUp(before, found.node) !== found.runs) ? withoutCommands(found) : found,
-      );
-    }
+    const question = { resources: ids, node, secret, isStaged, isSimulated: note !== undefined };
+    const explanations = (await answerWhy(session, cluster, question)).map((found) => {
+      const before = committed && subjectNamed(committed, found.resource);
+      return isStaged && (!before || isUp(before, found.node) !== found.runs) ? withoutCommands(found) : found;
+    });
     if (session.options.format !== 'text') return { value: oneOrList(explanations) };
     const { briefText } = await import('../../../lib/why/brief.js');
     const { explanationText } = await import('../../../lib/why/text.js');
     return {
-      value: explanations.map((each) => (options.full ? explanationText(each) : briefText(each, now))).join('\n'),
+      value: explanations
+        .map((each) => (options.full ? explanationText(each, { now }) : briefText(each, now)))
+        .join('\n'),
     };
   },
   output: oneOrListOf('explanation', EXPLANATION),

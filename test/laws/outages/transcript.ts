@@ -37,7 +37,7 @@ const REACTION_MS = 20_000;
 /** Longer than the longest pause before a failed fencing is repeated. */
 const RECOVERY_MS = 150_000;
 
-const QUESTION = /^crm (?:status|resource why)/;
+const QUESTION = /^(?:crm|pcs) (?:status|resource why)/;
 
 /** Any change of the daemons changes the times and the DC. */
 const steady = (text: string): string =>

@@ -99,7 +99,7 @@ t.test('the history', async (t) => {
 
   const blamed = (id: string, entries?: readonly JournalEntry[]) => {
     const own = copy(entries);
-    return blame(find(own.cib, id), own).map(({ element, name, value, by }) =>
+    return blame([find(own.cib, id)], own).map(({ element, name, value, by }) =>
       [element, name, value, by?.revision].filter(Boolean).join(' '),
     );
   };

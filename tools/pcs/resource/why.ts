@@ -1,5 +1,7 @@
+import { configuredSecrets } from '../../../lib/command/crm-conf.js';
 import { shellLine } from '../../../lib/os/processes/shell-line.js';
 import { boothOption, type Correction } from '../../../lib/services/explain/correction.js';
+import type { Explanation } from '../../../lib/services/explain/explanation.js';
 import type { PcsCommand } from '../cli/command.js';
 import { CommandLineError } from '../cli/errors.js';
 
@@ -61,31 +63,32 @@ function pcsWords(correction: Correction): string[] {
 export const why: PcsCommand = {
   syntax: '<resource id> [<node>]',
   help:
-    'Explain why a resource runs where it does, or does not run: what blocks it, the score of each node, and the ' +
+    'Explain why a resource runs where it does, or does not run: what triggered and what blocks it, the score of each node, and the ' +
     'smallest change that would alter the placement.',
   options: ['f'],
   formats: ['json'],
   async run([id, node, ...more], context) {
     if (id === undefined || more.length > 0) throw new CommandLineError();
-    const [{ upgradeConfigured }, { schedule }, { explain }, { explanationText }] = await Promise.all([
+    const [{ upgradeConfigured }, { schedule }, { answerWhy }, { explanationText }] = await Promise.all([
       import('../../../cib/upgrade/configured.js'),
       import('../../../lib/scheduler/schedule.js'),
-      import('../../../lib/why/explain.js'),
+      import('../../../lib/why/answer.js'),
       import('../../../lib/why/text.js'),
     ]);
     const { output } = await (await context.cib()).call({ operation: 'query' });
     if (!output) throw new CommandLineError();
     const { root } = await upgradeConfigured(output);
-    const isLive = (await context.cib()).backend === 'live';
-    const cluster = schedule(root, { now: context.world.now().getTime(), explain: true });
-    const [{ withIgnoredFailures }, { withOutputs }, { setupContext }] = await Promise.all([
-      import('../../../lib/health/ignored-failures.js'),
-      import('../../../lib/history/live/explanation-outputs.js'),
-      import('../system/setup-context.js'),
-    ]);
-    const explanation = explain(cluster, id, node, { commandOf: pcsCommand, program: 'pcs', isLive });
-    const setup = setupContext(context);
-    const found = await withOutputs(setup, cluster, await withIgnoredFailures(setup, cluster, explanation));
-    return { text: () => explanationText(found).trimEnd().split('\n'), json: () => found };
+    const now = context.world.now().getTime();
+    const cluster = schedule(root, { now, explain: true });
+    const { setupContext } = await import('../system/setup-context.js');
+    const question = {
+      resources: [id],
+      node,
+      secret: configuredSecrets(context.env),
+      commandOf: pcsCommand,
+      program: 'pcs',
+    } as const;
+    const [found] = (await answerWhy(setupContext(context), cluster, question)) as [Explanation];
+    return { text: () => explanationText(found, { now }).trimEnd().split('\n'), json: () => found };
   },
 };

@@ -39,7 +39,11 @@ export const failureText = (operation: Operation): string =>
   `${operationText(operation)} failed: ${operation.result}${operation.reason ? ` (${operation.reason})` : ''}`;
 
 export const failure = (operation: Operation): Trace =>
-  origin('failure', operation.at, failureText(operation), { node: operation.target, resource: operation.resource });
+  origin('failure', operation.at, failureText(operation), {
+    node: operation.target,
+    resource: operation.resource,
+    operation: actionName(operation),
+  });
 
 export const causeKey = ({ time, text }: Cause): string => `${time} ${text}`;
 
