@@ -388,7 +388,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
   private record(operation: Operation, owner: string, now: number): void {
     const { id, target, action, client } = operation;
     const equal = this.history.findEqual(operation, this.peers.fencers)?.operation;
-    this.races.recorded(id);
+    this.races.operationRecorded(id);
     this.history.add({ operation, owner, mergedInto: equal?.id, action: pendingAction(operation) });
     this.notify({ kind: 'history' });
     if (equal) {
@@ -445,7 +445,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
 
   private perform(order: Order): void {
     const { state = 'pending', client = 'unknown', action } = this.history.get(order.id)?.action ?? {};
-    const gate = order.action === 'on' ? undefined : this.races.gateOf(order.id);
+    const gate = order.action === 'on' ? undefined : this.races.raceOf(order.id);
     if (state === 'pending' || (order.action === 'on' && action === 'reboot'))
       this.delegate.perform(order, { client, isUnfencing: action === 'on', gate });
   }
@@ -477,7 +477,7 @@ export class FencerCore implements Machine<FencerEvent, FencerEffect> {
     const own = this.local.lastFencing.get(target);
     const times = own?.operation === id ? own : undefined;
     this.log(level, endText(action), action.merged ? undefined : endEvent(action, times, output));
-    this.races.ended(action, entry?.operation);
+    this.races.operationEnded(action, entry?.operation);
     this.notify({ kind: 'fenced', action });
     this.close(action);
     if (action.state === 'failed') this.history.dropOldFailures(action);

@@ -74,7 +74,7 @@ export class Heartbeat {
     for (const [id, operation] of [...owned]) {
       operation.postpone(stall);
       // An agent that had to queue for its device still has its own timeout.
-      if (peers.isSwitching(id) || races.get(id)?.isHolding) operation.awaitAgent(now, HEARTBEAT_INTERVAL_MS);
+      if (peers.isSwitching(id) || races.get(id)?.isDelaying) operation.awaitAgent(now, HEARTBEAT_INTERVAL_MS);
       operation.tick(now);
     }
   }

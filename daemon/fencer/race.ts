@@ -74,7 +74,7 @@ export class Race implements Gate {
   ) {}
 
   /** Whether a device's action waits for this race. */
-  get isHolding(): boolean {
+  get isDelaying(): boolean {
     return this.held !== undefined;
   }
 

@@ -1,4 +1,8 @@
-/** Which of a fencer's operations are part of a race of two nodes, and how long each waits. */
+/**
+ * After a split, each of two nodes may keep quorum and fence the other: a race. One of them therefore waits. This file
+ * decides which of a fencer's operations are in a race, and their delay; `race.ts` does the waiting. See
+ * docs/design/fencing.md.
+ */
 import {
   type FencingAction,
   type FencingEvent,
@@ -39,9 +43,11 @@ export interface RacesHost {
 }
 
 export class Races {
+  /** After a failed fencing, it finds out when the peer's devices answer again. */
   readonly outage: DeviceOutage;
   /** One for each owned operation. It has an effect only if one of two nodes fences the other. */
   private readonly races = new Map<string, Race>();
+  /** The disk devices that have unfenced this node. If it has lost their key, it has lost the race. */
   private readonly storage: StorageAccess;
 
   constructor(private readonly host: RacesHost) {
@@ -62,10 +68,10 @@ export class Races {
     return this.races.get(id);
   }
 
-  /** What holds up an `off` or `reboot` of this operation, if it is part of a race. */
-  gateOf(id: string): Race | undefined {
+  /** Undefined unless the operation is in a race. Its `off` or `reboot` then has to wait. */
+  raceOf(id: string): Race | undefined {
     const operation = this.host.owned.get(id)?.operation;
-    return operation && this.viewOf(operation) ? this.races.get(id) : undefined;
+    return operation && this.raceFactsOf(operation) ? this.races.get(id) : undefined;
   }
 
   /** Called after every event. */
@@ -77,10 +83,11 @@ export class Races {
   }
 
   /** Called for every new operation, in the message order. */
-  recorded(id: string): void {
+  operationRecorded(id: string): void {
     for (const race of this.races.values()) race.successors.add(id);
   }
 
+  /** Called when this fencer starts to drive an operation. */
   begin(own: OwnedOperation): Race {
     const { operation } = own;
     const { id, target } = operation;
@@ -98,7 +105,7 @@ export class Races {
       targetReturned: () => {
         // The DC only wanted the fencing because the target was lost. It asks again if it has another reason.
         // The previous release keeps its own wait, and would then win against the rule.
-        const isWithdrawn = this.isOfDc(id) && owned.has(id) && !peers.hasPreviousRelease(target);
+        const isWithdrawn = this.isRequestedByDc(id) && owned.has(id) && !peers.hasPreviousRelease(target);
         if (isWithdrawn) own.withdraw();
         return isWithdrawn;
       },
@@ -120,7 +127,7 @@ export class Races {
       isBack &&
       this.isForLostNode(operation.id) &&
       (this.host.configuration().race?.gap ?? 0) > 0 &&
-      this.viewOf(operation) !== undefined
+      this.raceFactsOf(operation) !== undefined
     );
   }
 
@@ -137,47 +144,52 @@ export class Races {
    * Called with every result, before its client gets it.
    * @param operation undefined for a manual confirmation
    */
-  ended(action: FencingAction, operation: Operation | undefined): void {
+  operationEnded(action: FencingAction, operation: Operation | undefined): void {
     this.storage.note(action);
     if (action.state === 'success' && action.action !== 'on') this.outage.pause();
-    const isRepeated = action.state === 'failed' && operation && this.isOfDc(action.id) && this.viewOf(operation);
-    if (isRepeated && !this.host.peers.isPresent(action.target)) this.outage.failed(operation);
+    // The DC repeats a failed fencing, sooner if it learns that the device is back.
+    const willBeRepeated =
+      action.state === 'failed' && operation && this.isRequestedByDc(action.id) && this.raceFactsOf(operation);
+    if (willBeRepeated && !this.host.peers.isPresent(action.target)) this.outage.failed(operation);
   }
 
-  /** A request against a member has no wait, and could coincide with an order from before the merge. */
+  /**
+   * Whether the target has an earlier operation against this node, which then goes first. A request against a member has
+   * no delay, so both could otherwise switch at once.
+   */
   yieldsToTarget(operation: Operation, { wasSplit, successors }: Race, pending: readonly Entry[]): boolean {
     const isRival = ({ operation: other, owner }: Entry): boolean =>
       isSameName(owner, operation.target) &&
       isSameName(other.target, this.host.settings.node) &&
       other.action !== 'on' &&
       !successors.has(other.id);
-    return !wasSplit && this.viewOf(operation) !== undefined && pending.some(isRival);
+    return !wasSplit && this.raceFactsOf(operation) !== undefined && pending.some(isRival);
   }
 
-  /** Undefined unless the target can keep quorum without this node. */
-  private viewOf({ id, target, action }: Operation): RaceView | undefined {
+  /** What decides the delay. Undefined unless there is a race: the target can keep quorum without this node. */
+  private raceFactsOf({ id, target, action }: Operation): RaceView | undefined {
     const { race } = this.host.configuration();
     const { request, voters } = this.host.clientOf(id) ?? {};
     if (!race || !voters || action === 'on' || isSameName(target, this.host.settings.node)) return undefined;
-    const targetHasPriority = this.isOfDc(id) && (request?.delay ?? 0) > 0;
-    const view = { ...voters, target, targetServesAlone: request?.servesAlone === true, targetHasPriority };
-    return mayRace(race, view) ? view : undefined;
+    const targetHasPriority = this.isRequestedByDc(id) && (request?.delay ?? 0) > 0;
+    const facts = { ...voters, target, targetServesAlone: request?.servesAlone === true, targetHasPriority };
+    return mayRace(race, facts) ? facts : undefined;
   }
 
-  /** Only the DC says whether it has quorum. */
-  private isOfDc(id: string): boolean {
+  /** Only the DC's requests have `hadQuorum`. */
+  private isRequestedByDc(id: string): boolean {
     return this.host.clientOf(id)?.request?.hadQuorum !== undefined;
   }
 
   private delayOf(operation: Operation): RaceDelay | undefined {
     const { race, previousDelays = [] } = this.host.configuration();
-    const view = this.viewOf(operation);
-    if (!view || !race) return undefined;
-    if (this.host.peers.hasPreviousRelease(view.target))
-      return { seconds: previousWait(race, previousDelays, view), isWhole: false };
-    const seconds = raceWait(race, view);
+    const facts = this.raceFactsOf(operation);
+    if (!facts || !race) return undefined;
+    if (this.host.peers.hasPreviousRelease(facts.target))
+      return { seconds: previousWait(race, previousDelays, facts), isWhole: false };
+    const seconds = raceWait(race, facts);
     // The DC's delay is `priority-fencing-delay`, which the wait covers.
-    const requested = this.isOfDc(operation.id) ? 0 : operation.delay;
+    const requested = this.isRequestedByDc(operation.id) ? 0 : operation.delay;
     return seconds === undefined ? undefined : { seconds: seconds + requested, isWhole: true };
   }
 

@@ -5,7 +5,9 @@ export { baseOfFile, type FileBase, idOfRevision, isOutdatedMark } from './files
 export { type Claim, checkedClaims, claimOf, onlyRestores } from './files/claims.js';
 export { type History, journalFor } from './files/history.js';
 export { type Mark, markFor, markIn, withMark, withoutMark } from './files/mark.js';
-export { noteOf, placeIn, placeOfFile } from './files/origins.js';
+export { placeIn } from './files/origin-note.js';
+export { noteOf } from './files/origins.js';
+export { placeOfFile } from './files/place.js';
 export { type Push, type PushedFile, pushOf } from './files/push.js';
 export { authorOfFile, type Reload, reloadOf } from './files/reload.js';
 export { type Reverts, revertsOf, undoAdvice } from './files/reverts.js';

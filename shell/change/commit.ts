@@ -10,7 +10,8 @@ import { warnOfLostComment } from '../levels/commit-words.js';
 import { impactTextFor } from '../plan/impact-text.js';
 import type { Session } from '../session.js';
 import { isGuarded, reportingOf, safeguardsOf } from './options.js';
-import { Declined, type Review, UserReview } from './review.js';
+import { Declined, UserReview } from './review.js';
+import type { Review } from './review-mode.js';
 import { type ReviewOptions, transactionSettings } from './settings.js';
 import { changed } from './steps.js';
 
@@ -57,7 +58,7 @@ export async function commitReviewed(
     if (error instanceof Declined) session.answer?.failWith(error);
     return await showRefusedPlan(session, error, review.isDiffShown);
   } finally {
-    review.showHeld();
+    review.showPostponed();
     if (client.backend === 'live' && (committed || written.edits || written.version))
       change.add(changed(written, review.isPlanShown));
   }

@@ -12,7 +12,7 @@ import type { Session } from '../session.js';
 import { commitReviewed } from './commit.js';
 import type { Intent } from './consent.js';
 import { isGuarded, trialTime } from './options.js';
-import type { Review } from './review.js';
+import type { Review } from './review-mode.js';
 import { checkSettings, impactInShadow } from './settings.js';
 
 export interface Immediate extends Pick<Review, 'intents' | 'question' | 'needsConsent'> {

@@ -5,7 +5,7 @@ import { impactTextFor } from '../plan/impact-text.js';
 import { PREVIEW } from '../plan/preview.js';
 import type { Session } from '../session.js';
 import { openLog } from './log.js';
-import { isWatched } from './review.js';
+import { isWatched } from './review-mode.js';
 import { changed } from './steps.js';
 
 export const nodePlan = (session: Session, command: NodeCommand): Promise<NodePlan> =>

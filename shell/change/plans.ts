@@ -16,7 +16,7 @@ import type { CommitWords } from '../levels/commit-words.js';
 import { type Preview, previewOf } from '../plan/preview.js';
 import { report } from '../report.js';
 import type { Session } from '../session.js';
-import { isOnlyRunning, showVerdict } from './review.js';
+import { isOnlyRunning, showVerdict } from './findings.js';
 import { type ReviewOptions, transactionSettings } from './settings.js';
 
 /** @param line as for `transactionSettings` */

@@ -2,80 +2,50 @@
 
 import { CibError } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
-import type { CheckFinding, Verification } from '../../lib/editing/checks.js';
+import type { Verification } from '../../lib/editing/checks.js';
 import { hasImpact, type Impact, isLongPlan } from '../../lib/editing/impact.js';
 import type { Reviewer } from '../../lib/editing/transaction.js';
-import type { CommitWords } from '../levels/commit-words.js';
 import { impactTextFor } from '../plan/impact-text.js';
-import { saysYes } from '../questions.js';
 import type { Session } from '../session.js';
-import { Consent, type Intent } from './consent.js';
+import { Consent } from './consent.js';
+import { isOnlyRunning, isSideEffect, showVerdict } from './findings.js';
 import { isHarmful, questionAbout } from './question.js';
+import { type Review, reviewMode } from './review-mode.js';
 
 /** The user declined, or could not be asked. The reason was already shown. */
 export class Declined extends CibError {}
 
 export const cancelled = (): Declined => new Declined('ECANCELED', 'cancelled; nothing was changed');
 
-export const isInteractive = ({ canAsk, options }: Session, { force }: Pick<CommitWords, 'force'>): boolean =>
-  canAsk && !force && !options.yes && !options.dryRun;
-
-/** Somebody reads the plan of a command that has not asked for one. */
-export const isWatched = ({ audience }: Session): boolean => audience.isAtPrompt || audience.isOnTerminal;
-
-export interface Review extends Pick<CommitWords, 'force'> {
-  /**
-   * The command writes at once, and its verb requests these interruptions. It asks only at the prompt, and never about
-   * a finding.
-   */
-  readonly intents?: readonly Intent[] | undefined;
-  /** The user has accepted whatever the change interrupts. */
-  readonly acceptsInterruption?: boolean | undefined;
-  /** Print the impact on stderr when there is no prompt. */
-  readonly logsImpact?: boolean;
-  /** On a terminal, print the diff, which the user may not have made; or the command has printed it already. */
-  readonly diff?: 'show' | 'shown' | undefined;
-  /** The change goes to a shadow copy, which interrupts nothing before `cib commit`. */
-  readonly isShadow?: boolean;
-  /** Asked of an interactive user even if no resource is interrupted. */
-  readonly question?: string | undefined;
-  /** The change needs a yes to that question, whatever else the user has accepted. */
-  readonly needsConsent?: boolean;
-}
-
-/** At the prompt, only the plan of the change to the cluster shows these. */
-export const isSideEffect = ({ code }: Pick<CheckFinding, 'code'>): boolean => code.startsWith('side-effect');
-
 const DESPITE_FINDINGS = 'Do you still want to commit?';
 
+/** The transaction calls `merged`, `verified`, `planned` and `approved`, in that order, and again if the CIB has changed. */
 export class UserReview implements Reviewer {
+  /** The transaction computes the diff and the plan only if these two exist. */
   readonly merged: Reviewer['merged'];
   readonly planned: Reviewer['planned'];
   isPlanShown = false;
   private diffText: string | undefined;
   private readonly consent: Consent;
-  private readonly asks: boolean;
+  private readonly asksUser: boolean;
   /** The command's own question, until it has been asked. */
   private question: string | undefined;
   /** Findings that refuse the change, unless the user's answer accepts them. */
-  private refusing: Verification | undefined;
+  private unaccepted: Verification | undefined;
   /** Warnings that wait for the plan, which could push them off the screen. */
-  private readonly held: Verification[] = [];
+  private readonly postponed: Verification[] = [];
 
   constructor(
     private readonly session: Session,
     private readonly review: Review,
   ) {
-    const { audience, options, previews } = session;
-    const { intents, isShadow, needsConsent } = review;
-    const isApproved = review.acceptsInterruption || options.ifPlan !== undefined;
-    this.consent = new Consent(intents);
-    this.asks = !isApproved && (intents ? audience.isAtPrompt && !saysYes(options) : isInteractive(session, review));
-    this.question = (needsConsent && !options.dryRun) || (this.asks && !isShadow) ? review.question : undefined;
-    const shows = intents ? !isApproved && isWatched(session) : this.asks;
-    if (review.diff === 'show' && audience.isOnTerminal && !previews) this.merged = (merged) => this.showDiff(merged);
-    if (shows || this.question !== undefined) this.planned = (impact, { base }) => this.confirm(impact, base);
-    else if (review.logsImpact && !options.dryRun) this.planned = (impact) => this.log(impact);
+    const { asksUser, question, showsDiff, plan } = reviewMode(session, review);
+    this.consent = new Consent(review.intents);
+    this.asksUser = asksUser;
+    this.question = question;
+    if (showsDiff) this.merged = (merged) => this.showDiff(merged);
+    if (plan === 'show') this.planned = (impact, { base }) => this.confirmPlan(impact, base);
+    if (plan === 'log') this.planned = (impact) => this.logPlan(impact);
   }
 
   get isDiffShown(): boolean {
@@ -90,43 +60,50 @@ export class UserReview implements Reviewer {
     this.diffText = text;
   }
 
+  /**
+   * Shows the findings. A question about them waits for the plan.
+   * @returns whether the change goes on although its verification has failed
+   * @throws CibError if neither `--force` nor an answer can accept them
+   */
   async verified(verdict: Verification): Promise<boolean> {
     const { session, review } = this;
     const { standing } = await import('../../lib/editing/checks.js');
     const { isRefused, verificationFailed } = await import('../../lib/editing/transaction.js');
     const isForced = review.force || session.options.force;
     const refusals = standing(verdict.refusals, isForced);
+    // A command that writes at once never asks about a finding.
     if (review.intents) {
       for (const each of verdict.findings)
         session.tell({ ...each, level: refusals.includes(each) ? 'error' : 'warning' });
       if (refusals.length > 0) throw verificationFailed({ refusals });
       return false;
     }
+    const isFinal = isRefused(verdict, true);
     const isDraft = review.isShadow && session.audience.isAtPrompt;
     const shown = isDraft ? { ...verdict, findings: verdict.findings.filter((each) => !isSideEffect(each)) } : verdict;
-    if (this.asks && session.audience.isOnTerminal && !isRefused(verdict, true)) this.held.push(shown);
+    if (this.asksUser && session.audience.isOnTerminal && !isFinal) this.postponed.push(shown);
     else showVerdict(session, shown);
     if (verdict.accepted) return false;
-    if (isRefused(verdict, true)) throw new CibError('EINVAL', verificationFailed({ refusals }).message);
+    if (isFinal) throw new CibError('EINVAL', verificationFailed({ refusals }).message);
     if (isForced) session.say('info', 'commit forced');
-    else this.refusing = verdict;
+    else this.unaccepted = verdict;
     // Without a plan to show, a refusal need not wait for one.
-    if (this.refusing && !this.asks) await this.ask();
+    if (this.unaccepted && !this.asksUser) await this.ask();
     return true;
   }
 
   /** Also ends a review that has no plan. */
   async approved(): Promise<void> {
-    this.showHeld();
+    this.showPostponed();
     await this.ask();
   }
 
-  showHeld(): void {
-    for (const verdict of this.held.splice(0)) showVerdict(this.session, verdict);
+  showPostponed(): void {
+    for (const verdict of this.postponed.splice(0)) showVerdict(this.session, verdict);
   }
 
   /** @returns whether it has asked */
-  private async confirm(impact: Impact, base: Element): Promise<boolean> {
+  private async confirmPlan(impact: Impact, base: Element): Promise<boolean> {
     const { session, review } = this;
     const harm = this.consent.take(impact, base);
     const isUnknown = impact.unknown !== undefined && impact.effects.length === 0;
@@ -136,11 +113,11 @@ export class UserReview implements Reviewer {
       : hasImpact(impact);
     if (isNews || this.question !== undefined) {
       this.isPlanShown = true;
-      if (!isLongPlan(impact) && !this.refusing) this.showHeld();
+      if (!isLongPlan(impact) && !this.unaccepted) this.showPostponed();
       session.narrate(impactTextFor(session, impact, review.isShadow));
-      this.showHeld();
+      this.showPostponed();
     }
-    const isAtRisk = this.asks && !review.isShadow && (isHarmful(harm) || (impact.stalled && !review.intents));
+    const isAtRisk = this.asksUser && !review.isShadow && (isHarmful(harm) || (impact.stalled && !review.intents));
     return this.ask(isAtRisk ? (closing) => questionAbout(impact, harm, closing) : undefined);
   }
 
@@ -150,21 +127,21 @@ export class UserReview implements Reviewer {
    * @throws Declined
    */
   private async ask(withHarm?: (closing: string | undefined) => string): Promise<boolean> {
-    const { session, question, refusing } = this;
+    const { session, question, unaccepted } = this;
     const despite = question === undefined ? DESPITE_FINDINGS : `The verification has failed. ${question}`;
-    const closing = refusing ? despite : question;
+    const closing = unaccepted ? despite : question;
     const text = withHarm ? withHarm(closing) : closing;
     if (text === undefined) return false;
-    this.showHeld();
+    this.showPostponed();
     this.question = undefined;
-    this.refusing = undefined;
+    this.unaccepted = undefined;
     // Only a user who has seen the findings can accept them by an answer.
-    if (refusing && (session.options.dryRun || session.options.yes)) throw await this.refusal(refusing);
+    if (unaccepted && (session.options.dryRun || session.options.yes)) throw await this.refusal(unaccepted);
     if (await session.ask(text)) return true;
-    if (!refusing) throw cancelled();
+    if (!unaccepted) throw cancelled();
     const isSingle = !session.canAsk && !session.answer && session.line === 0;
     if (isSingle && (await session.console.askIfTyped?.('Do you still want to commit (y/n)? '))) return true;
-    throw await this.refusal(refusing);
+    throw await this.refusal(unaccepted);
   }
 
   /** Shows the codes that accept the findings. A document has them in its error. */
@@ -175,23 +152,11 @@ export class UserReview implements Reviewer {
     return new Declined(isOnlyRunning(verdict) ? 'EBUSY' : 'EINVAL', message);
   }
 
-  private log(impact: Impact): void {
+  private logPlan(impact: Impact): void {
     const { session } = this;
     if (!hasImpact(impact)) return;
     this.isPlanShown = true;
     if (session.answer) session.say('info', impactTextFor(session, impact).trimEnd());
     else session.console.err(impactTextFor(session, impact));
   }
-}
-
-/** The change is valid, but removes resources that would have to be stopped first. */
-export function isOnlyRunning({ violations, findings }: Verification): boolean {
-  const errors = [...violations, ...findings].filter(({ level }) => level === 'error');
-  return errors.length > 0 && errors.every(({ code }) => code === 'removes-running');
-}
-
-export function showVerdict(session: Session, { violations, findings }: Verification): void {
-  for (const each of [...violations, ...findings]) session.tell(each);
-  if (session.env['METRONOME_LAB'] && findings.some(({ code }) => code === 'fence-device-missing'))
-    session.say('info', 'to configure fencing in a lab: crm configure primitive power stonith:fence_lab');
 }

@@ -11,7 +11,7 @@ import { canChoose } from '../questions.js';
 import type { Session } from '../session.js';
 import { waiterOf } from '../wait.js';
 import { trialTime } from './options.js';
-import type { Review } from './review.js';
+import type { Review } from './review-mode.js';
 
 /** The checks that the user's options enable. */
 export async function checkSettings(session: Session): Promise<CheckSettings> {

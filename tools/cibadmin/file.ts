@@ -10,6 +10,8 @@ import {
   idOfRevision,
   markIn,
   noteOf,
+  type Push,
+  type PushedFile,
   placeOfFile,
   pushOf,
   undoAdvice,
@@ -23,55 +25,68 @@ import { readText } from '../../lib/os/fs/text.js';
 import type { Name } from './options.js';
 
 /** A program such as upstream's pcs queries the CIB, edits it in memory and pipes it back. Its base is the present one. */
-async function isFresh(client: CibClient, input: Element | undefined): Promise<boolean> {
+async function hasCurrentVersion(client: CibClient, input: Element | undefined): Promise<boolean> {
   if (input?.name !== 'cib') return false;
   const [root] = await findElements(client, '/cib', true);
   return ['admin_epoch', 'epoch', 'cib-last-written'].every((name) => input.get(name) === root?.get(name));
 }
 
-/**
- * @param gated leads the requests of a client through the gate
- * @throws CibError `old_data` if the file conflicts with a later change
- */
+/** Leads the requests of a client through the checks of a change. */
+type Gate = (client: CibClient) => CibClient;
+
+/** @throws CibError `old_data` if the file conflicts with a later change */
 export async function replaceByFile(
   client: CibClient,
-  gated: (client: CibClient) => CibClient,
+  gated: Gate,
   request: Request,
   args: Args<Name>,
   context: Context,
 ): Promise<void> {
-  if (args.has('xml-text') && !args.has('xml-file')) return void (await gated(client).call(request));
-  const file = args.value('xml-file') ?? '-';
-  const name = file === '-' ? 'the input' : file;
-  const now = (): Date => context.now();
-  const say = (line: string): void => context.warn(`${context.program}: ${line}\n`);
-  const mark = markIn(isFile(file) ? await readText(file) : (request.input?.get('update-client') ?? ''));
-  const place = placeOfFile(context.env, file);
-  const overwrites = args.has('force');
-  const isPresent = file === '-' && (await isFresh(client, request.input));
-  const push = isPresent ? undefined : await pushOf(client, { name, place, mark, request, overwrites }, now);
-  if (!push) {
-    const base = isPresent ? (mark?.id ?? idOfRevision(request.input as Element)) : undefined;
-    return void (await gated(noting(client, () => noteOf({ kind: 'load', method: 'push', base, place }))).call(
-      request,
-    ));
+  const isInline = args.has('xml-text') && !args.has('xml-file');
+  if (isInline) {
+    await gated(client).call(request);
+    return;
   }
-  const { edits, later, origin, reverts, judged } = push;
+  const path = args.value('xml-file') ?? '-';
+  // The mark names the revision that was exported. It is a comment, or else an attribute of the root.
+  const mark = markIn(isFile(path) ? await readText(path) : (request.input?.get('update-client') ?? ''));
+  const place = placeOfFile(context.env, path);
+  const file = { name: path === '-' ? 'the input' : path, place, mark, request, overwrites: args.has('force') };
+  const isUpToDate = path === '-' && (await hasCurrentVersion(client, request.input));
+  const push = isUpToDate ? undefined : await pushOf(client, file, () => context.now());
+  if (push) return writePush(client, gated, push, file, context);
+  // There is no later change to protect, or no journal that could show one.
+  const base = isUpToDate ? (mark?.id ?? idOfRevision(request.input as Element)) : undefined;
+  await gated(noting(client, () => noteOf({ kind: 'load', method: 'push', base, place }))).call(request);
+}
+
+/** Writes a file that has been compared with the journal, and reports what it reverts or was merged with. */
+async function writePush(
+  client: CibClient,
+  gated: Gate,
+  { edits, later, origin, reverts, judged }: Push,
+  { name, request, overwrites }: PushedFile,
+  context: Context,
+): Promise<void> {
+  const say = (line: string): void => context.warn(`${context.program}: ${line}\n`);
   for (const warning of reverts.warnings) say(`warning: ${warning}`);
   if (reverts.question && !overwrites && (await context.askIfTyped?.(reverts.question)) === false)
     throw new CibError('ECANCELED');
   const writer = gated(noting(judged ? unlessChanged(client, judged) : client, () => noteOf(origin)));
-  // A whole CIB also brings its status and its version.
+  const isMerged = later?.action === 'merge';
+  // A whole CIB also brings its status and its version, which edits lack.
   const isWhole = request.input?.name === 'cib' && request.section === undefined;
-  const isSent = !edits || (isWhole && later?.action !== 'merge');
-  const { version } = await (isSent ? writer.call(request) : commitThroughGate(writer, { edits }, now)).catch(
-    (error: unknown) => {
-      // The tool prints only the description of a code.
-      if (error instanceof Conflicting)
-        for (const line of [error.message, ...error.details, '--force overwrites the later changes']) say(line);
-      throw error;
-    },
-  );
-  if (version && reverts.warnings.length > 0) say(`warning: ${undoAdvice(version)}`);
-  if (later?.action === 'merge') say(`warning: ${name} was merged with the changes since revision ${later.since}`);
+  const isSentAsItIs = !edits || (isWhole && !isMerged);
+  try {
+    const { version } = await (isSentAsItIs
+      ? writer.call(request)
+      : commitThroughGate(writer, { edits }, () => context.now()));
+    if (version && reverts.warnings.length > 0) say(`warning: ${undoAdvice(version)}`);
+  } catch (error) {
+    // The tool prints only the description of a code.
+    if (error instanceof Conflicting)
+      for (const line of [error.message, ...error.details, '--force overwrites the later changes']) say(line);
+    throw error;
+  }
+  if (isMerged) say(`warning: ${name} was merged with the changes since revision ${later.since}`);
 }

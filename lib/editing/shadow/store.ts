@@ -20,7 +20,7 @@ import { readIfReadable } from '../../os/fs/read.js';
 import { readText } from '../../os/fs/text.js';
 import { syncDirectory, writeDurably } from '../../os/fs/write.js';
 import type { Claim } from '../files/claims.js';
-import { placeOfFile } from '../files/origins.js';
+import { placeOfFile } from '../files/place.js';
 import { type Base, checkFormat, formatBase, isSameBase, parseBase } from './base.js';
 
 /** A copy and its base, as they were at one moment. */

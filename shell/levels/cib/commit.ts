@@ -12,7 +12,8 @@ import {
 import type { Change } from '../../../lib/editing/transaction.js';
 import type { Edits } from '../../../lib/editing/workspace.js';
 import { commitNothing, commitReviewed } from '../../change/commit.js';
-import { isInteractive, type Review, showVerdict } from '../../change/review.js';
+import { showVerdict } from '../../change/findings.js';
+import { isInteractive, type Review } from '../../change/review-mode.js';
 import { checkSettings, conflictPolicy, transactionSettings } from '../../change/settings.js';
 import { shadowNames } from '../../complete/shadows.js';
 import type { Grammar } from '../../grammar/argument.js';

@@ -2,7 +2,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { schemaSetBy } from '../../../lib/store/entry.js';
 import { historyCommit } from '../../change/commit.js';
 import { committingCib } from '../../change/immediate.js';
-import { isWatched } from '../../change/review.js';
+import { isWatched } from '../../change/review-mode.js';
 import { optional, sequence, word } from '../../grammar/argument.js';
 import { command } from '../../level.js';
 import { saysYes } from '../../questions.js';

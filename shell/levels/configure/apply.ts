@@ -9,7 +9,8 @@ import { flag, list, maybe, object, text, type ValueOf } from '../../../lib/shap
 import { commitNothing, commitReviewed } from '../../change/commit.js';
 import { isAtPrompt } from '../../change/immediate.js';
 import { admitDeploy, inTurn } from '../../change/other-trial.js';
-import { Declined, isInteractive } from '../../change/review.js';
+import { Declined } from '../../change/review.js';
+import { isInteractive } from '../../change/review-mode.js';
 import { type ReviewOptions, testGateFor, transactionSettings } from '../../change/settings.js';
 import { type CommandResult, command } from '../../level.js';
 import { impactTextFor } from '../../plan/impact-text.js';

@@ -2,7 +2,8 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { type History, type Journal, journalFor, type Mark, type Reverts } from '../../../lib/editing/journal.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { cancelled, isInteractive } from '../../change/review.js';
+import { cancelled } from '../../change/review.js';
+import { isInteractive } from '../../change/review-mode.js';
 import type { Session } from '../../session.js';
 import { readShadow, withCluster } from '../cib/shadow.js';
 

@@ -10,7 +10,7 @@ import {
   withoutRepeats,
 } from '../../../lib/editing/checks.js';
 import type { Workspace } from '../../../lib/editing/workspace.js';
-import { isSideEffect } from '../../change/review.js';
+import { isSideEffect } from '../../change/findings.js';
 import { checkSettings } from '../../change/settings.js';
 import type { Session } from '../../session.js';
 

@@ -41,39 +41,56 @@ export interface Sides {
 
 const MAX_LISTED = 5;
 
-/** @param isPartial whether ACLs may hide what the scheduler needs */
+/**
+ * An instance is stranded if it may run where the cluster cannot stop it: on an absent node, or after a failure.
+ * @param isPartial whether ACLs may hide what the scheduler needs
+ */
 export async function playedHarms(
   { before, after, written = after, erased = [] }: Sides,
   now: number,
   isPartial: () => Promise<boolean>,
 ): Promise<CheckFinding[]> {
-  const record = memoized((cib: Element) => recordOf(cib, now));
-  const stranded = strandedIn(record(before));
-  const staysUnprobed = unprobedAmong(erased, before, now);
-  const forgotten = unsafelyForgotten(record(before), { kind: 'write', after: () => record(written), staysUnprobed });
-  if (forgotten.size > 0) return forgottenCopies([...forgotten.values()].flat(), staysUnprobed);
-  const dropped = stranded.filter(({ place }) => !isPresent(place) && !mayBeUp(place, record(after)));
-  if (dropped.length > 0) return secondCopies(dropped, endOfProtection);
+  const unpacked = memoized((cib: Element) => recordOf(cib, now));
 
-  const played = memoized((cib: Element) => play(cib, now, stranded.length === 0));
-  const found = tryOrUndefined(() => {
-    const doubled = stranded.filter(
-      (each) => isDoubled(each, played(after), before) && !isDoubled(each, played(before), before),
-    );
-    return [
-      ...fencings(played(after), () => played(before)),
-      ...secondCopies(doubled, (ids) => `this would start a second copy of ${ids}, which may still run`),
-    ];
+  // 1. The change erases the record of an instance that may run.
+  const staysUnprobed = unprobedAmong(erased, before, now);
+  const forgotten = unsafelyForgotten(unpacked(before), {
+    kind: 'write',
+    after: () => unpacked(written),
+    staysUnprobed,
   });
+  if (forgotten.size > 0) return forgottenCopies([...forgotten.values()].flat(), staysUnprobed);
+
+  // 2. It makes the cluster take an absent node for stopped.
+  const stranded = strandedIn(unpacked(before));
+  const takenForStopped = stranded.filter(({ place }) => !isPresent(place) && !mayBeUp(place, unpacked(after)));
+  if (takenForStopped.length > 0) return secondCopies(takenForStopped, endOfProtection);
+
+  // 3. The cluster's reaction does harm. The result is undefined if the scheduler rejects a CIB.
+  const found = tryOrUndefined(() => harmsOfReaction(before, after, stranded, now));
   if (found?.length) return found;
-  const exposed = stranded.filter((each) => losesProtection(each, record(after)));
+
+  // 4. Without a reliable prediction, no stranded instance may lose what keeps it from starting elsewhere.
+  const exposed = stranded.filter((each) => losesProtection(each, unpacked(after)));
   if (exposed.length === 0 || (found && !(await isPartial()))) return [];
   return secondCopies(exposed, endOfProtection);
 }
 
+/** The fencings and second copies that would not happen without the change. */
+function harmsOfReaction(before: Element, after: Element, stranded: readonly Instance[], now: number): CheckFinding[] {
+  const reaction = memoized((cib: Element) => play(cib, now, stranded.length === 0));
+  const doubled = stranded.filter(
+    (each) => isDoubled(each, reaction(after), before) && !isDoubled(each, reaction(before), before),
+  );
+  return [
+    ...addedFencings(reaction(after), () => reaction(before)),
+    ...secondCopies(doubled, (ids) => `this would start a second copy of ${ids}, which may still run`),
+  ];
+}
+
 const endOfProtection = (ids: string): string => `this would end the protection of ${ids}, which may still run`;
 
-/** A deleted resource needs no probe, since nothing starts it. */
+/** A test for the erased instances that no probe would find again. A deleted resource needs none: nothing starts it. */
 function unprobedAmong(erased: readonly ErasedHistory[], cib: Element, now: number): (instance: Instance) => boolean {
   const placed = memoized((root: Element) => schedule(root, { now, noCounts: true, locationOnly: true }));
   return ({ primitive, place }) => {
@@ -108,14 +125,9 @@ function secondCopies(
   wayOut?: string,
 ): CheckFinding[] {
   return [...groupBy(instances, ({ place }) => place)].map(([node, same]) => {
-    const text = `${problem(firstOf([...new Set(same.map(idOf))], MAX_LISTED))} on ${node.name}, ${
-      wayOut ??
-      wayOutOf(
-        node,
-        undefined,
-        same.some(({ state }) => state !== 'active'),
-      )
-    }`;
+    const ids = firstOf([...new Set(same.map(idOf))], MAX_LISTED);
+    const hasFailed = same.some(({ state }) => state !== 'active');
+    const text = `${problem(ids)} on ${node.name}, ${wayOut ?? wayOutOf(node, undefined, hasFailed)}`;
     return { ...finding('second-copy', text), serious: true, word: node.name };
   });
 }
@@ -123,7 +135,7 @@ function secondCopies(
 /** A guest node is only restarted with its resource. */
 const isHealthy = (node: Node): boolean => node.kind !== 'guest' && !node.unclean && (node.online || wasStopped(node));
 
-function fencings({ fencings: added, first }: Play, earlier: () => Play): CheckFinding[] {
+function addedFencings({ fencings: added, first }: Play, earlier: () => Play): CheckFinding[] {
   return [...added].flatMap(([name, reason]) => {
     if (reason === FENCING_REQUESTED || findNode(first, name)?.remote?.removed) return [];
     const node = findNode(earlier().first, name);
@@ -144,10 +156,10 @@ function isDoubled(instance: Instance, { first, fencings, steps, end }: Play, be
   const earlier = agentsIn(before);
   const later = agentsIn(first.cib);
   const isRemoved = earlier.has(id) && !later.has(id);
-  const isSettled = steps
+  const isStoppedOrProbed = steps
     .filter(({ action, task }) => !action.pseudo && (task === 'stop' || task === 'monitor'))
     .some((step) => step.node.name === node && printableId(step.primitive) === idOf(instance));
-  if (isSettled && !isRemoved) return false;
+  if (isStoppedOrProbed && !isRemoved) return false;
   // XML does not show a rename, so any new resource of the same agent may be the removed one. It counts on the same node
   // too, because what has blocked the instance may drive it elsewhere.
   const isSuccessor = (other: string): boolean =>
