@@ -28,7 +28,7 @@ async function startCluster(t: Test, hosts: DebianHosts): Promise<void> {
   await waitForNodes(hosts);
 }
 
-function commonStages(agents: string, isOurs: boolean): Record<string, Stage> {
+function commonStages(agents: string): Record<string, Stage> {
   // The test's cluster has two nodes, and no lab.
   const adapted = (text: string): string => text.replaceAll('ocf:metronome', agents).replaceAll('node3', 'node2');
   return {
@@ -71,16 +71,12 @@ function commonStages(agents: string, isOurs: boolean): Record<string, Stage> {
       );
     },
     async 'the tasks of shadow-copies.md'(t, hosts) {
-      const examples = examplesOf('docs/shadow-copies.md');
-      // The rest needs a journal and trials.
-      const end = isOurs ? undefined : examples.findIndex(({ command }) => command.startsWith('crm cib log'));
+      const examples = examplesOf('docs/shadow-copies.md').filter(({ prompt }) => prompt === '$');
       const mask = (text: string): string => stable(adapted(text)).replace(/ \(USER by .*\)/g, '');
-      for (const example of examples.slice(0, end)) {
+      for (const example of examples) {
         await hosts.run('node1', 'crm_resource --wait');
         const output = await workstation.run(adapted(example.command));
-        const isExact = !/--follow|--rollback|--dry-run|cib log/.test(example.command);
-        if (isExact) t.match(mask(output), outputPattern(example, mask), example.command);
-        else t.equal(output.includes('ERROR'), example.output.includes('ERROR'), `${example.command}\n${output}`);
+        t.match(mask(output), outputPattern(example, mask), example.command);
       }
       t.equal(await hosts.run('node1', 'find /var/lib/pacemaker/cib /root -name "*shadow*"'), '', 'the copy is local');
     },
@@ -118,7 +114,7 @@ exit $status`;
 
 const ON_PACEMAKER: Record<string, Stage> = {
   'Pacemaker runs, and nothing of ours is installed': startCluster,
-  ...commonStages('ocf:pacemaker', false),
+  ...commonStages('ocf:pacemaker'),
   async 'with --sudo, a login reads the archive'(t, hosts) {
     await hosts.write('node1', '/etc/sudoers.d/admin', 'admin ALL=(ALL) NOPASSWD: ALL\n', '440');
     t.match(await workstation.run('crm --host admin@node1 cib log 1'), 'Permission denied');
@@ -159,7 +155,7 @@ const ON_METRONOME: Record<string, Stage> = {
     await installPackage(hosts);
     await startCluster(t, hosts);
   },
-  ...commonStages('ocf:metronome', true),
+  ...commonStages('ocf:metronome'),
   async 'the cluster rolls back the trial of a client whose connection is lost'(t, hosts) {
     const trial = workstation.run(`crm --rollback-on-failure --soak 10min configure property batch-limit=5${STATUS}`);
     await hosts.until('node2', 'cibadmin -Q | grep batch-limit');

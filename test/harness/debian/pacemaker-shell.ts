@@ -58,19 +58,14 @@ const STAGES: Record<string, Stage> = {
   async 'the examples of shadow-copies.md print what the page shows'(t, hosts) {
     const group = readFileSync(join(ROOT, 'examples/lab.crm'), 'utf8').match(/^primitive address .*^group .*?$/ms);
     await hosts.run('node1', 'mcrm configure load update -', adapted(group?.[0] ?? ''));
-    const examples = examplesOf('docs/shadow-copies.md');
-    // The rest needs a journal and trials.
-    const end = examples.findIndex(({ command }) => command.startsWith('crm cib log'));
-    for (const example of examples.slice(0, end)) {
+    for (const example of examplesOf('docs/shadow-copies.md').filter(({ prompt }) => prompt === '$')) {
       const { status, output } = await hosts.attempt('node1', `crm_resource --wait; ${adapted(example.command)}`);
-      const warning = example.command.includes(' comment ') ? 'WARNING: Pacemaker does not record comments\n' : '';
-      const expected = { ...example, output: warning + example.output };
-      const pattern = outputPattern(expected, (text) => withoutAuthors(adapted(text)));
+      const pattern = outputPattern(example, (text) => withoutAuthors(adapted(text)));
       t.match(withoutAuthors(output), pattern, example.command);
       t.equal(status === 0, !example.output.includes('ERROR'), 'exit status');
     }
-    await hosts.run('node1', 'mcrm cib delete draft; crm_attribute -N node2 -n rack -D');
-    await removeResources(hosts, 'queue', 'web');
+    await hosts.run('node1', 'crm_attribute -N node2 -n rack -D');
+    await removeResources(hosts, 'wiki', 'web');
   },
   async 'a plan is what this Pacemaker does, and the migration check finds where we differ'(t, hosts) {
     // Since 3.0, clone-node-max makes a clone unique, so that a node runs more than one instance.

@@ -7,11 +7,12 @@ import { CHECKOUT, type Example, examplesOf, PROMOTE_ON_NODE1, stable } from '..
 import { startLab } from '../../harness/lab-shell.js';
 
 /** These show revisions, and placements that can differ between runs. */
-const GUIDES = ['docs/configuration-in-git.md', 'docs/scripting.md', 'docs/shadow-copies.md'];
+const GUIDES = ['docs/configuration-in-git.md', 'docs/scripting.md', 'docs/shadow-copies.md', 'docs/shell.md'];
 
+/** Each of these begins in a new lab. */
 export const TUTORIALS = [
-  ...GUIDES,
-  'docs/concepts.md',
+  'docs/configuration-in-git.md',
+  'docs/scripting.md',
   'docs/configuration.md',
   'docs/crm-and-pcs.md',
   'docs/grammar.md',
