@@ -38,6 +38,14 @@ export interface Leaving {
   readonly since: number;
 }
 
+/** A managed resource on a node where a dependant runs that the cluster will not stop. */
+export interface InUse {
+  readonly resource: string;
+  readonly node: string;
+  /** That use has ended. This is the call id of the stop that has failed during it. */
+  readonly failedCall?: number | undefined;
+}
+
 export interface ReprobeRecord {
   /** Incremented when anything becomes managed again. Only a probe of the present round counts. */
   readonly round: number;
@@ -49,6 +57,7 @@ export interface ReprobeRecord {
   readonly leaving: readonly Leaving[];
   /** By resource, those that stop after it. */
   readonly order: ReadonlyMap<string, readonly string[]>;
+  readonly inUse: readonly InUse[];
 }
 
 export const NO_REPROBES: ReprobeRecord = {
@@ -59,6 +68,7 @@ export const NO_REPROBES: ReprobeRecord = {
   homes: [],
   leaving: [],
   order: new Map(),
+  inUse: [],
 };
 
 const namesIn = (element: Element, attribute: string): string[] => element.get(attribute)?.match(/\S+/g) ?? [];
@@ -87,6 +97,11 @@ export function reprobesIn(parent: Element | undefined): ReprobeRecord | undefin
     })),
     due: listsIn('due', 'nodes'),
     order: listsIn('order', 'stops-before'),
+    inUse: entries('in-use').map((each) => ({
+      resource: each.get('resource') ?? '',
+      node: each.get('node') ?? '',
+      failedCall: each.has('failed-call') ? int(each.get('failed-call'), 0) : undefined,
+    })),
     leaving: entries('leaving').map((each) => ({ node: each.get('node') ?? '', since: int(each.get('since'), 0) })),
     homes: entries('home').map((each) => ({
       resource: each.get('resource') ?? '',
@@ -96,7 +111,7 @@ export function reprobesIn(parent: Element | undefined): ReprobeRecord | undefin
   };
 }
 
-export function reprobesXml({ round, unmanaged, failed, due, homes, leaving, order }: ReprobeRecord): Element {
+export function reprobesXml({ round, unmanaged, failed, due, homes, leaving, order, inUse }: ReprobeRecord): Element {
   const record = new Element(REPROBES, { round: String(round) });
   for (const { resource, node } of unmanaged)
     record.append(new Element('unmanaged', { ...(resource && { resource }), ...(node && { node }) }));
@@ -108,11 +123,15 @@ export function reprobesXml({ round, unmanaged, failed, due, homes, leaving, ord
   for (const { node, since } of leaving) record.append(new Element('leaving', { node, since: String(since) }));
   for (const [resource, later] of order)
     record.append(new Element('order', { resource, 'stops-before': later.join(' ') }));
+  for (const { resource, node, failedCall } of inUse)
+    record.append(
+      new Element('in-use', { resource, node, ...(failedCall !== undefined && { 'failed-call': String(failedCall) }) }),
+    );
   return record;
 }
 
-export const isEmptyRecord = ({ unmanaged, due, homes, order }: ReprobeRecord): boolean =>
-  unmanaged.length + due.size + homes.length + order.size === 0;
+export const isEmptyRecord = ({ unmanaged, due, homes, order, inUse }: ReprobeRecord): boolean =>
+  unmanaged.length + due.size + homes.length + order.size + inUse.length === 0;
 
 /** What the scheduler says about a probe that the record demands. */
 export interface Reprobe {

@@ -1,6 +1,7 @@
 /** The edits that `why` tries. None removes a protection: see docs/design/obstacles.md. */
 
 import { confinesClone } from '../../cib/cluster/confined-clone.js';
+import { usersOf } from '../../cib/cluster/history/in-use.js';
 import { whereActive } from '../../cib/cluster/kinds/status.js';
 import { outermost, topResource, withAncestors, within } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
@@ -23,13 +24,14 @@ export interface Question {
 
 /** The resources for which one waits: its prerequisites, and the agents that set its rules' attributes. */
 function needsOf(resource: Resource): Resource[] {
-  const { cluster, thisWithColocations, locations, children } = resource;
+  const { cluster, thisWithColocations, locations, children, activeNodes } = resource;
   return [
     ...thisWithColocations.map(({ primary }) => primary),
     ...cluster.orderings.flatMap(
       (each) => (each.constraint && each.thenResource === resource && each.firstResource) || [],
     ),
     ...(children.length === 0 ? (blockedStopOf(resource)?.holders ?? []) : []),
+    ...activeNodes.flatMap((node) => usersOf(resource, node)),
     ...locations.flatMap(({ id }) => agentsOfRule(cluster, id)),
   ];
 }

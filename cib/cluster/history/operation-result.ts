@@ -17,6 +17,7 @@ import { applyDoubt } from './doubt.js';
 import { checkExpiry } from './expiry.js';
 import { applyFailure, recordFailure, setActive } from './failure.js';
 import { noteInFlight } from './in-flight.js';
+import { policyAfterUse } from './in-use.js';
 import { addArriving, afterMigrateTo } from './migration.js';
 import { confineToNode, lacksSecret } from './missing-secret.js';
 import type { HistoryProgress } from './node.js';
@@ -179,6 +180,13 @@ function clearFailure(resource: Resource, progress: HistoryProgress): void {
   resource.nextRole = Role.unknown;
 }
 
+function insteadOfFencing(operation: HistoryOperation): 'block' | 'restart' | undefined {
+  const { resource, node, task, xml } = operation;
+  // Fencing would not bring a secret back, and would be repeated after every reboot.
+  if (lacksSecret(operation)) return 'block';
+  return task === 'stop' ? policyAfterUse(resource, node, xml) : undefined;
+}
+
 function applyError(operation: HistoryOperation, progress: HistoryProgress): void {
   const { resource, node, task, intervalMs, execution } = operation;
   const { cluster } = resource;
@@ -189,8 +197,7 @@ function applyError(operation: HistoryOperation, progress: HistoryProgress): voi
   const config = findConfig(resource, task, intervalMs);
   const meta = operationMeta(resource, node, task, intervalMs, config);
   const configured = onFailOf(resource, task, intervalMs, meta.get('on-fail'));
-  // Fencing would not bring a secret back, and would be repeated after every reboot.
-  const onFail = configured === 'fence' && lacksSecret(operation) ? 'block' : configured;
+  const onFail = (configured === 'fence' && insteadOfFencing(operation)) || configured;
   const failRole = roleAfterFailure(resource, task, onFail);
   const scope = banScope(resource);
   if (execution === Execution.notInstalled) {

@@ -35,6 +35,7 @@ import { addTo } from '../../../cib/order/lists.js';
 import { decideStopOrder } from '../orderings/former.js';
 import { isForOwnDc } from '../own-dc.js';
 import { decideHomes, unblocks } from './doubts.js';
+import { decideUses } from './in-use.js';
 import { probeLeavingNodes, probeManualActions } from './last-probes.js';
 
 interface Reprobes {
@@ -189,6 +190,7 @@ export function decideReprobes(cluster: Cluster): ReprobeRecord | undefined {
   for (const [resource, nodes] of reprobes.due)
     for (const node of nodes)
       if (allowed.has(pairKey({ resource, node: node.name })) || mayReturn(node)) addTo(due, resource, node.name);
-  const record = { round, unmanaged, failed, due, homes, leaving, order: decideStopOrder(cluster) };
+  const order = decideStopOrder(cluster);
+  const record = { round, unmanaged, failed, due, homes, leaving, order, inUse: decideUses(cluster, order) };
   return isEmptyRecord(record) && reprobeRecordOf(cluster) === NO_REPROBES ? undefined : record;
 }

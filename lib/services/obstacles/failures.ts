@@ -2,6 +2,7 @@
 
 import { failures } from '../../../cib/cluster/failcounts.js';
 import { findResource, withoutInstance } from '../../../cib/cluster/find.js';
+import { usersOf } from '../../../cib/cluster/history/in-use.js';
 import { isProbeEntry, mayBeActive } from '../../../cib/cluster/history/operation.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import { isPrimitive, withAncestors } from '../../../cib/cluster/model/relations.js';
@@ -38,6 +39,9 @@ function blockedText(primitive: Primitive): string {
   const tickets = [...withAncestors(primitive)].flatMap((each) => each.tickets);
   const frozen = tickets.find(({ ticket, lossPolicy }) => !ticket.granted && lossPolicy === 'freeze');
   if (frozen) return `${id} is frozen, as ticket ${frozen.ticket.id} was lost`;
+  const users = activeNodes.flatMap((node) => usersOf(primitive, node)).map(idOf);
+  if (users.length > 0)
+    return `${id} is blocked: its stop has failed while the unmanaged ${users.join(', ')} may use it, and is repeated once that is managed`;
   const failure = blockingFailureText(primitive);
   const entries = activeNodes.flatMap((node) => operationsOn(primitive, node));
   const isBlind = entries.some((entry) => mayBeActive(entry) && isProbeEntry(entry));
@@ -67,6 +71,9 @@ const SECRET = row(
   },
 );
 
+/** It would fail again after a cleanup. */
+const isStillInUse = (resource: Resource, node: Node): boolean => usersOf(resource, node).length > 0;
+
 function failingNodes(resource: Resource): Node[] {
   const { cluster, id } = resource;
   const entries = cluster.failedOperations.filter(
@@ -74,7 +81,7 @@ function failingNodes(resource: Resource): Node[] {
   );
   const hasFailed = (node: Node): boolean =>
     entries.some((each) => each.get('uname') === node.name) || failures(resource, node).failCount > 0;
-  return isPrimitive(resource) ? cluster.nodes.filter(hasFailed) : [];
+  return isPrimitive(resource) ? cluster.nodes.filter((node) => hasFailed(node) && !isStillInUse(resource, node)) : [];
 }
 
 /** The scores have its words. */
@@ -96,7 +103,7 @@ const THRESHOLD = row(
       const text = `cannot run ${idOf(resource)}: its fail count (${count}) has reached migration-threshold; correct the error before a cleanup`;
       return { code: 'fail-count', text, name: `the fail count of ${idOf(resource)} on ${node.name}` };
     },
-    end: ({ resource, node }) => clearFailures(resource, node),
+    end: ({ resource, node }) => !isStillInUse(resource, node) && clearFailures(resource, node),
   },
 );
 

@@ -26,6 +26,8 @@ export const DB_TO_NODE2 = { target: 'db', node: 'node2' } as const;
 
 const ON_NODE1 = { target: 'db', node: 'node1' } as const;
 const CHANGE_DB: Step = { kind: 'parameter', target: 'db', value: 'b' };
+const unmanageApp: Step = { kind: 'unmanage', scope: 'resource', target: 'app', node: 'node1' };
+const HELD_BY_APP: Extras = { link: 'constraints', db: { isHeldByDependant: true } };
 
 export const FIXED: Readonly<Record<string, Sequence>> = {
   'an invalid parameter of a new resource': sequence([{ kind: 'create', value: INVALID }], {
@@ -78,6 +80,23 @@ export const FIXED: Readonly<Record<string, Sequence>> = {
     link: 'group',
     db: { isHeldByDependant: true },
   }),
+  'a restart under a dependant that is unmanaged': sequence([unmanageApp, CHANGE_DB], HELD_BY_APP),
+  'a standby under a dependant that is unmanaged': sequence(
+    [unmanageApp, { kind: 'standby', node: 'node1' }],
+    HELD_BY_APP,
+  ),
+  'a service that cannot stop once its dependant is managed again': sequence(
+    [unmanageApp, { kind: 'stuck', target: 'db' }, CHANGE_DB],
+    { link: 'constraints' },
+  ),
+  'a rename in maintenance mode, under a dependant': sequence(
+    [unmanage(), { kind: 'rename', target: 'db' }],
+    HELD_BY_APP,
+  ),
+  'a move by hand that probes deny, from a node that lacks the program': sequence(
+    [unmanage(), { kind: 'program removed', ...ON_NODE1 }, { kind: 'move by hand', target: 'app', node: 'node2' }],
+    { link: 'constraints', db: { deniesProbes: true } },
+  ),
   'the rollback of maintenance mode beside a stopped node': sequence([unmanage('trial'), restart('node1', true)]),
   'a corrected parameter that every probe has rejected': sequence([{ kind: 'create', value: INVALID }], {
     extra: { validatesAlways: true, rejection: 2 },

@@ -152,7 +152,9 @@ class Play {
     const cib = await world.query();
     const isSound = services.instances.every(({ name, node }) => services.defectsOf(name, node).length === 0);
     const isValid = NAMES.every((name) => stateOf(cib, name) !== INVALID);
-    if (!isSound || !isValid) return;
+    // The cluster cannot find a service whose probes deny it, so its record still has the former node.
+    const isHidden = services.copies.some(({ name, byHand }) => byHand && this.given.habits[name].deniesProbes);
+    if (!isSound || !isValid || isHidden) return;
     if (services.failed.size > 0 || this.missing(cib).length + this.strays(cib).length > 0) return;
     world.note('* all services crash');
     services.exercised.add('a recovery at the end');

@@ -134,8 +134,9 @@ export class Services {
     const isProbe = call.action === 'monitor' && Number(call.parameters['CRM_meta_interval'] ?? 0) === 0;
     const action = isProbe ? 'probe' : call.action;
     const refusal = this.refusalOf(instance, action, state);
-    if (refusal === undefined) this.byHand.delete(textOf(instance));
-    else if (refusal !== Exit.error && refusal !== NOT_FOUND) this.miss(instance);
+    if (refusal === undefined && !(isProbe && this.given.habits[name].deniesProbes))
+      this.byHand.delete(textOf(instance));
+    else if (refusal !== undefined && refusal !== Exit.error && refusal !== NOT_FOUND) this.miss(instance);
     if (refusal === undefined && action === 'start') this.start(instance);
     return () => {
       const exit = refusal ?? this.perform(instance, action);

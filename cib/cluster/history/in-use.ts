@@ -1,0 +1,31 @@
+/** The failed stop of a resource that another one still uses says nothing about its node. See docs/design/reprobes.md. */
+import type { InUse } from '../../document/reprobes.js';
+import type { Element } from '../../xml/element.js';
+import { withoutInstance } from '../find.js';
+import type { Node } from '../model/node.js';
+import { primitivesOf } from '../model/relations.js';
+import type { Resource } from '../model/resource.js';
+import { callOf } from './order.js';
+import { reprobeRecordOf } from './outdated.js';
+
+export const recordedUse = ({ cluster, id }: Resource, { name }: Node): InUse | undefined =>
+  reprobeRecordOf(cluster).inUse.find(({ resource, node }) => node === name && resource === withoutInstance(id));
+
+const stopsBefore = ({ cluster, id }: Resource, base: Resource): boolean =>
+  reprobeRecordOf(cluster).order.get(withoutInstance(id))?.includes(withoutInstance(base.id)) === true;
+
+/** The unmanaged resources during whose use a stop of this one has failed on a node, so that it is blocked. */
+export function usersOf(resource: Resource, node: Node): Resource[] {
+  const uses = (each: Resource): boolean => !each.managed && stopsBefore(each, resource);
+  return resource.blocked && resource.failed && recordedUse(resource, node) ? node.running.filter(uses) : [];
+}
+
+/** What replaces the fencing after a failed stop: a block while the use lasts, and then one more stop. */
+export function policyAfterUse(resource: Resource, node: Node, stop: Element): 'block' | 'restart' | undefined {
+  const use = recordedUse(resource, node);
+  if (!use) return undefined;
+  if (use.failedCall !== undefined) return use.failedCall === callOf(stop) ? 'restart' : undefined;
+  const isManaged = (each: Resource): boolean => !each.removed && each.isConfiguredManaged && !each.maintenance;
+  const pair = [resource, ...primitivesOf(resource.cluster).filter((each) => stopsBefore(each, resource))];
+  return pair.every(isManaged) ? 'restart' : 'block';
+}

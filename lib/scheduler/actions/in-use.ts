@@ -1,0 +1,70 @@
+/** Decides which resources are in use by a dependant that the cluster will not stop. See docs/design/reprobes.md. */
+import { epoch, recheckBy } from '../../../cib/cluster/context.js';
+import { withoutInstance } from '../../../cib/cluster/find.js';
+import { recordedUse } from '../../../cib/cluster/history/in-use.js';
+import { isFailureEntry } from '../../../cib/cluster/history/operation.js';
+import { callOf } from '../../../cib/cluster/history/order.js';
+import { reprobeRecordOf } from '../../../cib/cluster/history/outdated.js';
+import type { Cluster } from '../../../cib/cluster/model/cluster.js';
+import type { Node } from '../../../cib/cluster/model/node.js';
+import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import type { Resource } from '../../../cib/cluster/model/resource.js';
+import { operationsOn } from '../../../cib/cluster/placement/instances.js';
+import { missingTickets } from '../../../cib/cluster/placement/services.js';
+import type { InUse, ReprobeRecord } from '../../../cib/document/reprobes.js';
+import type { Element } from '../../../cib/xml/element.js';
+import { findActions } from './find.js';
+
+const idOf = ({ id }: Resource): string => withoutInstance(id);
+const isManaged = ({ isConfiguredManaged, maintenance }: Resource): boolean => isConfiguredManaged && !maintenance;
+
+const willStop = (resource: Resource, node: Node): boolean =>
+  findActions(resource, 'stop').some((stop) => stop.node === node && !stop.optional && resource.managed);
+
+/** The ids of the resources that should stop after one that stays on this node. */
+const usedOn = (node: Node, order: ReprobeRecord['order']): Set<string> =>
+  new Set(
+    node.running.flatMap((each) => (order.has(idOf(each)) && !willStop(each, node) && order.get(idOf(each))) || []),
+  );
+
+const failedStopOf = (resource: Resource, node: Node): Element | undefined =>
+  operationsOn(resource, node).find((each) => isFailureEntry(each) && each.get('operation') === 'stop');
+
+/** A failed stop that no longer blocks the resource is repeated, and only once. */
+const canBeInUse = (resource: Resource, node: Node): boolean =>
+  isManaged(resource) && resource.activeNodes.includes(node) && (resource.blocked || !failedStopOf(resource, node));
+
+/** The entry of a resource that is no longer in use. It stays for a stop that is running, or that has failed. */
+function afterUse(resource: Resource, node: Node): InUse | undefined {
+  const { cluster, pendingAction } = resource;
+  const recorded = recordedUse(resource, node);
+  if (!recorded) return undefined;
+  const failure = failedStopOf(resource, node);
+  if (recorded.failedCall !== undefined) return recorded.failedCall === callOf(failure) ? recorded : undefined;
+  if (pendingAction === 'stop') return recorded;
+  // Only the next calculation sees the new entry, and repeats the stop.
+  if (failure && resource.blocked) recheckBy(cluster, epoch(cluster) + 1);
+  return failure && { ...recorded, failedCall: callOf(failure) };
+}
+
+/** @param order by resource, those that stop after it */
+export function decideUses(cluster: Cluster, order: ReprobeRecord['order']): InUse[] {
+  const recorded = new Set(reprobeRecordOf(cluster).inUse.map(({ resource }) => resource));
+  if (order.size + recorded.size === 0) return [];
+  const primitives = primitivesOf(cluster);
+  // Another site may start what has lost its ticket, and a block would keep a node from shutting down.
+  const lacksTicket = primitives.some((each) => each.activeNodes.length > 0 && missingTickets(each).length > 0);
+  const uses = new Map<string, InUse>();
+  for (const node of cluster.nodes.filter(({ online, unclean }) => online && !unclean)) {
+    const used = lacksTicket || node.shutdown ? new Set() : usedOn(node, order);
+    for (const primitive of primitives) {
+      const resource = idOf(primitive);
+      if (!used.has(resource) && !recorded.has(resource)) continue;
+      const use = used.has(resource) && canBeInUse(primitive, node);
+      const entry = use ? { resource, node: node.name } : afterUse(primitive, node);
+      const key = `${resource} ${node.name}`;
+      if (entry && (use || !uses.has(key))) uses.set(key, entry);
+    }
+  }
+  return [...uses.values()];
+}
