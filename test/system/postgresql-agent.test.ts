@@ -136,6 +136,26 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     await assertAllRows(t, await complete());
   },
 
+  async 'rules for TCP leave local logins alone, and neither a read-only pg_hba.conf nor a rule of PAF does harm'(t) {
+    const access = '/etc/postgresql/*/main/pg_hba.conf';
+    const warning = 'crm_attribute -l reboot -n pgsqld-warning -Gq || echo none';
+    const reload = psql('SELECT pg_reload_conf()');
+    await everywhere(`sed -i '1i local all postgres trust' ${access}; ${reload}`);
+    await run('node2', `sed -i '$a host replication all 192.0.2.2/32 reject' ${access}; ${reload}`);
+    await run('node3', `chown root ${access} $(dirname ${access}); chmod 644 ${access}`);
+    await run('node1', "crm -w resource param pgsqld set pg_hba 'host postgres postgres 127.0.0.1/32 trust'");
+    for (const node of ['node1', 'node2']) {
+      await until(node, "psql -XAtw -h 127.0.0.1 -U postgres -c 'SELECT 1'", /^1$/m);
+      t.equal(await run(node, "psql -XAtw -U postgres -c 'SELECT 1'"), '1\n');
+    }
+    await until('node3', warning, /pg_hba does not load.*permission denied/i);
+    await assertAllRows(t, await complete());
+    await run('node3', `chown postgres ${access} $(dirname ${access})`);
+    for (const node of NODES) await until(node, warning, /^none$/m);
+    await everywhere(`sed -i '/^local all postgres trust$/d; /32 reject$/d' ${access}; ${reload}`);
+    await run('node1', 'crm -w resource param pgsqld delete pg_hba');
+  },
+
   async 'the password becomes a secret, and changes'(t) {
     const verifier = psql("SELECT md5(rolpassword) FROM pg_authid WHERE rolname = 'metronome_replication'");
     await run('node1', 'cibsecret stash pgsqld password; crm_resource --wait');
@@ -151,6 +171,53 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     t.equal(await complete(), 'node2');
     await assertAllRows(t, 'node2');
     t.notMatch(await run('node1', 'crm_mon -1'), 'Failed');
+  },
+
+  async 'no switchover drops a physical slot that its target lacks, or that a standby uses'(t) {
+    const warning = 'crm_attribute -l reboot -n pgsqld-warning -Gq';
+    const create = (name: string): string => `SELECT pg_create_physical_replication_slot('${name}', true)`;
+    const slots = psql(`SELECT string_agg(slot_name || ':' || (restart_lsn IS NOT NULL), ' ' ORDER BY slot_name)
+      FROM pg_replication_slots WHERE slot_name !~ 'metronome'`);
+    const drop = (names: string): string =>
+      psql(`SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name ~ '^(${names})'`);
+    const moveTo = async (node: string): Promise<void> => {
+      await run(node, `crm -w resource move pgsql ${node}; crm resource clear pgsql`);
+      t.equal(await complete(), node);
+    };
+    await run('node2', psql(`${create('late')}; ${create('used')}`));
+    for (const node of NODES) await until(node, slots, /^late:true used:true$/m);
+    const receiver = crm(
+      'lab',
+      'sh',
+      'node3',
+      'sh',
+      '-c',
+      `cd $(mktemp -d); chown postgres .; runuser -u postgres -- pg_receivewal -n -S used -D .`,
+    );
+    await until('node3', `cat ${DATA}.metronome/slots.json`, /^\{"late":"[^"]+"\}$/m);
+    await run('node3', psql('SELECT pg_terminate_backend(active_pid) FROM pg_replication_slots'));
+    await receiver;
+    await run('node2', `${drop('used')}; ${psql('SELECT pg_switch_wal()')}; ${psql('CHECKPOINT')}`);
+    await assertAllRows(t, 'node2');
+    await run('node1', `${psql('CHECKPOINT')}; ${drop('late')}`);
+    await until('node1', warning, /can lose WAL of the physical slots late/);
+    await moveTo('node1');
+    await until('node1', slots, /^late:false$/m);
+
+    // These leave node2 no room for a further copy.
+    await run('node2', psql("SELECT pg_create_physical_replication_slot('own' || n) FROM generate_series(1, 7) n"));
+    await run('node1', psql(create('wide')));
+    await until('node2', warning, /loses the physical slots wide/);
+    await until('node3', slots, /wide/);
+    await moveTo('node2');
+    await run('node2', drop('own'));
+    for (const node of ['node1', 'node3']) await until(node, warning, /the primary lacks the physical slots wide/);
+    t.match(await run('node3', slots), /^late:true (?:own\S+ )*used:true wide:true$/m);
+    await run('node2', psql(create('wide')));
+    await until('node1', `${warning} || echo none`, /^none$/m);
+    await run('node2', drop('late|wide'));
+    await until('node1', slots, /^\n$/);
+    await run('node3', drop('used|wide'));
   },
 
   async 'a primary that no standby reaches makes way'(t) {

@@ -16,6 +16,8 @@ export interface SlotFacts {
   readonly present: readonly LocalSlot[];
   /** The names of this node's copies, and of its originals from when it was the primary. */
   readonly recorded: readonly string[];
+  /** Those of them that the current primary has never listed. */
+  readonly inherited: readonly string[];
   /** The slots that the server can have beside these and the agent's. Negative if it has too many. */
   readonly room: number;
   readonly replayed: number;
@@ -28,13 +30,19 @@ export interface SlotPlan {
   /** The originals for which there is no room, and those whose name a slot of the node's own has. */
   readonly crowded: readonly string[];
   readonly taken: readonly string[];
+  /** The slots that stay here because the primary was promoted without them. */
+  readonly stranded: readonly string[];
 }
 
-export function planCopies({ originals, present, recorded, room, replayed }: SlotFacts): SlotPlan {
+export function planCopies({ originals, present, recorded, inherited, room, replayed }: SlotFacts): SlotPlan {
   const slotOf = (name: string): LocalSlot | undefined => present.find((slot) => slot.name === name);
   const idle = present.filter(({ name, isActive }) => recorded.includes(name) && !isActive);
-  const isUsable = ({ name, from, isLost }: LocalSlot): boolean =>
-    !isLost && originals.some((each) => each.name === name && (each.from === undefined) === (from === undefined));
+  const originalOf = (name: string): PhysicalSlot | undefined => originals.find((slot) => slot.name === name);
+  const isUsable = ({ name, from, isLost }: LocalSlot): boolean => {
+    const original = originalOf(name);
+    if (!original) return inherited.includes(name);
+    return !isLost && (from !== undefined || original.from === undefined);
+  };
   const usable = idle.filter(isUsable);
   const capacity = Math.max(0, room + idle.length);
   const kept = usable.slice(0, capacity);
@@ -48,5 +56,6 @@ export function planCopies({ originals, present, recorded, room, replayed }: Slo
     advance: originals.filter(isBehind),
     crowded: missing.slice(capacity - kept.length).map(({ name }) => name),
     taken: originals.flatMap(({ name }) => (slotOf(name) && !recorded.includes(name) ? name : [])),
+    stranded: kept.flatMap(({ name }) => (originalOf(name) ? [] : name)),
   };
 }

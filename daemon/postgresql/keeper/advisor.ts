@@ -2,15 +2,14 @@
 import { formatOutcomes } from '../../../cib/cluster/replica-attributes.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { replicationOf } from '../core/decide.js';
-import type { PhysicalSlot } from '../core/slots.js';
 import { outcomesOf } from '../core/survival.js';
-import { isFollowing, primaryOf, replayOf, type View } from '../core/view.js';
+import { isFollowing, lastTerm, primaryOf, replayOf, type View } from '../core/view.js';
 import { type Settings, sinceBoot } from '../run-files.js';
 import { type Inspection, inspect, QUERY_TIMEOUT_MS } from '../server/inspect.js';
 import { findPostmaster } from '../server/processes.js';
 import { type Query, Session } from '../server/session.js';
 import type { Bulletin } from './cluster.js';
-import type { SlotCopies } from './slot-copies.js';
+import type { SlotCopies, SlotList } from './slot-copies.js';
 
 const INSPECTION_INTERVAL_MS = 5000;
 const MAX_ARCHIVE_DELAY_SECONDS = 300;
@@ -58,7 +57,7 @@ function warningsOf(view: View, found: Inspection, isPrimary: boolean, ofPrimary
 export class Advisor {
   private last: { readonly at: number; readonly role: string; readonly found: Inspection } | undefined;
   private ofPrimary: OfPrimary = {};
-  private physicalSlots: readonly PhysicalSlot[] | undefined;
+  private physicalSlots: SlotList | undefined;
   private slotError: string | undefined;
   private failedAt = 0;
 
@@ -127,10 +126,11 @@ export class Advisor {
   /** A primary of the previous release publishes no list, which is not an empty one. */
   private async keepSlots(view: View, query: Query): Promise<void> {
     const { server, nodes } = view;
-    if (server.kind === 'primary') this.physicalSlots = await this.copies.originals(query);
+    const term = lastTerm(view.ledger);
+    if (server.kind === 'primary' && term) this.physicalSlots = await this.copies.originals(query, term.id);
     const primary = primaryOf(view);
     if (server.kind !== 'standby' || !server.isStreaming || !primary || !isFollowing(view)) return;
-    const originals = await this.bulletin.factOn<PhysicalSlot[]>(primary.node, 'physicalSlots');
-    if (originals) await this.copies.follow(query, originals, nodes.length - 1, server.replayed);
+    const list = await this.bulletin.factOn<SlotList>(primary.node, 'physicalSlots');
+    if (list?.term === primary.office.term.id) await this.copies.follow(query, list, nodes.length - 1, server.replayed);
   }
 }

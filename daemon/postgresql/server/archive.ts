@@ -5,25 +5,22 @@ import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { listDirectory } from '../../../lib/os/fs/read.js';
 import { syncDirectory, writeDurably } from '../../../lib/os/fs/write.js';
-import { withTimeout } from '../../../lib/os/time/timeout.js';
 import { homeOf, type Layout } from '../layout.js';
 import { sinceBoot } from '../run-files.js';
 import { environmentOf } from './environment.js';
 import type { SettingReader } from './limits.js';
+import { ServerLog } from './log.js';
 import { signal } from './processes.js';
 import { copyDurably, directoryOf, historyName, newestTimeline } from './wal.js';
 
 const HISTORY_TIMEOUT_MS = 5000;
 const ARCHIVE_TIMEOUT_MS = 300_000;
 const RETRY_MS = 5000;
-const MAX_MESSAGE_LENGTH = 200;
-const OUTPUT_TIMEOUT_MS = 100;
-/** The output goes into a node attribute, and each change of that aborts a transition. */
-const TIME_AND_PID = /\d{4}[-/]\d\d[-/]\d\d[ T][\d:.,]+Z? ?(?:\[\d+\] ?)?/g;
 const STATUS = 'archive_status';
 
 /**
- * Runs archive_command or restore_command as a server does.
+ * Runs archive_command or restore_command as a server does. Its messages go only to the log, since they can contain any
+ * of the backup tool's passwords.
  * @returns why it has failed
  */
 async function runCommand(layout: Layout, command: string, name: string, path: string, timeoutMs: number) {
@@ -31,22 +28,14 @@ async function runCommand(layout: Layout, command: string, name: string, path: s
   const values: Record<string, string> = { '%f': name, '%p': path, '%r': '0'.repeat(24), '%%': '%' };
   const script = command.replaceAll(/%[fpr%]/g, (key) => values[key] ?? key);
   const env = { ...environmentOf(layout), PGDATA: datadir };
-  const child = spawn('/bin/sh', ['-c', script], {
-    cwd: datadir,
-    env,
-    stdio: ['ignore', 'ignore', 'pipe'],
-    detached: true,
-  });
-  let output = '';
-  child.stderr.on('data', (text) => (output = (output + text).replace(TIME_AND_PID, '').slice(-MAX_MESSAGE_LENGTH)));
-  const closed = once(child.stderr, 'close').catch(() => {});
+  const log = new ServerLog(layout);
+  const child = log.withDescriptor((output) =>
+    spawn('/bin/sh', ['-c', script], { cwd: datadir, env, stdio: ['ignore', 'ignore', output], detached: true }),
+  );
   const timer = setTimeout(() => child.pid && signal(-child.pid, 'SIGKILL'), timeoutMs);
   const [status] = await once(child, 'exit').finally(() => clearTimeout(timer));
   if (status === 0) return undefined;
-  if (status === null) return 'timed out';
-  // A process in the background may keep the pipe open.
-  await withTimeout(OUTPUT_TIMEOUT_MS, closed).catch(() => {});
-  return [`failed with exit status ${status}`, output.trim() || []].flat().join(': ');
+  return `${status === null ? 'timed out' : `failed with exit status ${status}`}: see ${log.path}`;
 }
 
 /** The timelines after the node's newest that the archive has, as far as it answers in time. */

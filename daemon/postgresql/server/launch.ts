@@ -121,17 +121,14 @@ export async function launchServer(
   removeUnfinishedFork(layout, (lsn) => new WalReader(layout, control).recordAt(lsn) !== undefined);
   if (launch.isPrimary) removeStandbySignal(layout);
   else putStandbySignal(layout);
-  const output = openSync(log.path, 'a', 0o640);
-  try {
-    const child = spawn(join(layout.bindir, 'postgres'), [...locationOf(layout, config), ...asArguments(settings)], {
+  const child = log.withDescriptor((output) =>
+    spawn(join(layout.bindir, 'postgres'), [...locationOf(layout, config), ...asArguments(settings)], {
       env: environmentOf(layout),
       cwd: '/',
       stdio: ['ignore', output, output],
       detached: true,
-    });
-    await once(child, 'spawn');
-    return identify(child.pid as number);
-  } finally {
-    closeSync(output);
-  }
+    }),
+  );
+  await once(child, 'spawn');
+  return identify(child.pid as number);
 }

@@ -30,6 +30,16 @@ export class ServerLog {
     }
   }
 
+  /** @param launch passes the descriptor on to a child */
+  withDescriptor<Child>(launch: (descriptor: number) => Child): Child {
+    const descriptor = openSync(this.path, 'a', 0o640);
+    try {
+      return launch(descriptor);
+    } finally {
+      closeSync(descriptor);
+    }
+  }
+
   private sinceLaunch(): string {
     if (!existsSync(this.path)) return '';
     const fd = openSync(this.path, 'r');

@@ -180,13 +180,15 @@ for (const [name, launch, segments, expected, error] of [
     t.equal(fetcher.screen([{ node: 'n2', listener: donor, isDonor: true }])[0]?.isDonor, !error);
   });
 
-t.test("an archive command finds its file's mark, and its error is shown", async (t) => {
+t.test("an archive command finds its file's mark, and its output goes only to the server's log", async (t) => {
   const { root, settings } = nodeWith(t, { 'data/PG_VERSION': '', 'data.metronome/unarchived/05': '' });
   const backlog = new Backlog(settings.layout);
   const mark = '$(dirname %p)/archive_status/%f.ready';
-  backlog.drain(async () => `test -e ${mark} && echo 2027/01/31 12:00:00.123 [$$] the repository is down >&2; false`);
+  backlog.drain(async () => `test -e ${mark} && echo hunter2 was refused >&2; false`);
   await waitUntil(() => String(backlog.warnings()).includes('exit status'), 60_000);
-  t.match(backlog.warnings(), [/lacks 05, .* exit status 1: the repository is down$/]);
+  const log = new ServerLog(settings.layout).path;
+  t.match(backlog.warnings(), [new RegExp(`lacks 05, .* exit status 1: see ${log}$`)]);
+  t.equal(readFileSync(log, 'utf8'), 'hunter2 was refused\n');
   const again = new Backlog(settings.layout);
   again.drain(async () => `test -e ${mark}`);
   t.ok(await waitUntil(() => readdirSync(join(root, 'data.metronome/unarchived')).length === 0, 60_000));

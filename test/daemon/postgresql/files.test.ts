@@ -189,7 +189,8 @@ t.test('the record of the copied slots opens, and only those go with their origi
   const statements: string[] = [];
   const query = async (sql: string) =>
     statements.push(sql) && [{ free: 8, present: [{ name: 'barman' }, { name: 'own' }] }];
-  await new SlotCopies({ datadir } as Layout).follow(query as Query, [], 2, 0);
+  const term = '9ccea065-2e29-427e-8055-2dae7c2118c5';
+  await new SlotCopies({ datadir } as Layout).follow(query as Query, { term, originals: [] }, 2, 0);
   t.same(statements.slice(1), ["SELECT pg_drop_replication_slot('barman')"]);
 });
 

@@ -1,7 +1,7 @@
 /** The server's configuration from the CIB and from Debian's environment file, and the plan for the copies of slots. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import t from 'tap';
+import t, { type Test } from 'tap';
 import { type LocalSlot, planCopies, type SlotFacts } from '../../../daemon/postgresql/core/slots.js';
 import { SlotCopies } from '../../../daemon/postgresql/keeper/slot-copies.js';
 import { AccessRules } from '../../../daemon/postgresql/server/access.js';
@@ -86,6 +86,8 @@ const COPIES: Record<string, [Partial<SlotFacts>, string]> = {
   'a standby that has not replayed that far': [{ present: [slot('a', 10)], replayed: 15 }, ''],
   'a new primary whose copy is older': [{ present: [slot('a', 30)] }, ''],
   'a dropped original': [{ originals: [], present: [slot('a', 10), slot('own', 10)] }, 'drop a'],
+  'a primary that never had it': [{ originals: [], present: [slot('a', 10)], inherited: ['a'] }, 'stranded a'],
+  'an original whose consumer has not returned': [{ originals: [slot('a')], present: [slot('a', 10)] }, ''],
   'a copy that is in use': [{ originals: [], present: [slot('a', 10, { isActive: true })] }, ''],
   'a copy that has lost its WAL': [{ present: [slot('a', 10, { isLost: true })], room: 0 }, 'drop a, create a'],
   'an original that was first used': [{ present: [slot('a')] }, 'drop a, create a'],
@@ -100,6 +102,7 @@ for (const [name, [facts, expected]] of Object.entries(COPIES))
       originals: [slot('a', 20)],
       present: [],
       recorded: ['a'],
+      inherited: [],
       room: 1,
       replayed: 50,
       ...facts,
@@ -110,18 +113,42 @@ for (const [name, [facts, expected]] of Object.entries(COPIES))
     t.equal(steps.join(', '), expected);
   });
 
-t.test('a slot that a consumer has used on a standby is never dropped there', async (t) => {
-  const root = t.testdir({ 'data.metronome': { 'slots.json': '["copy","used"]' } });
+/** A server with these slots, and its keeper's record of them. */
+function serverWith(t: Test, slots: LocalSlot[]) {
+  const root = t.testdir({ 'data.metronome': {} });
   const copies = new SlotCopies({ datadir: join(root, 'data'), bindir: '', config: '' });
   const dropped: string[] = [];
-  const follow = (originals: LocalSlot[], isActive: boolean) => {
-    const query = async (sql: string) => {
-      dropped.push(...(/pg_drop_replication_slot\('(\w+)'/.exec(sql)?.slice(1) ?? []));
-      return [{ size: 10, free: 8, present: [slot('copy', 10), slot('used', 30, { isActive })] }];
-    };
-    return copies.follow(query as Query, originals, 2, 50);
+  const query = (async (sql: string) => {
+    dropped.push(...(/pg_drop_replication_slot\('(\w+)'/.exec(sql)?.slice(1) ?? []));
+    return [{ size: 10, free: 8, present: slots.filter(({ name }) => !dropped.includes(name)) }];
+  }) as Query;
+  return {
+    copies,
+    dropped,
+    lead: (term: string) => copies.originals(query, term),
+    follow: (term: string, originals: LocalSlot[]) => copies.follow(query, { term, originals }, 2, 50),
   };
-  await follow([slot('copy', 10), slot('used', 10)], true);
-  await follow([], false);
+}
+
+t.test('a slot that a consumer has used on a standby is never dropped there', async (t) => {
+  const slots = [slot('copy', 10), slot('used', 30)];
+  const { dropped, lead, follow } = serverWith(t, slots);
+  await lead('first');
+  slots[1] = slot('used', 30, { isActive: true });
+  await follow('second', [slot('copy', 10), slot('used', 10)]);
+  slots[1] = slot('used', 30);
+  await follow('second', []);
   t.same(dropped, ['copy']);
+});
+
+t.test('a slot that the new primary never had is kept and named, until a primary has it and drops it', async (t) => {
+  const { copies, dropped, lead, follow } = serverWith(t, [slot('backup', 10)]);
+  await lead('first');
+  for (const term of ['second', 'second', 'third']) await follow(term, []);
+  t.same(dropped, []);
+  t.match(copies.warnings(), [/^the primary lacks the physical slots backup/]);
+  await follow('third', [slot('backup', 10)]);
+  t.same([dropped, copies.warnings()], [[], []]);
+  await follow('third', []);
+  t.same(dropped, ['backup']);
 });
