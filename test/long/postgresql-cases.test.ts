@@ -30,6 +30,8 @@ const MARGIN_SECONDS = Number(process.env['MARGIN'] ?? 60);
 const FIRST_PORT = 6000;
 const HEALTH_TIMEOUT_MS = 60_000;
 
+const nowSeconds = (): number => Math.floor(Date.now() / 1000);
+
 const settingsOf = ({ settings }: Case): Setting[] => settings.map((name) => SETTINGS[name] as Setting);
 const mistakesOf = ({ mistakes }: Case) => mistakes.map(([name, nodes]) => ({ ...(MISTAKES[name] as Mistake), nodes }));
 
@@ -139,10 +141,13 @@ async function runTogether(t: Test, cases: readonly Case[]): Promise<void> {
   const nodeFault = NODE_FAULTS[cases[0]?.fault ?? ''];
   if (nodeFault)
     await forEach(async ({ drawn, database }) => drawn.behind && database.leaveBehind(drawn.behind), promised);
+  const beganAt = nowSeconds();
   await nodeFault?.(lab);
   await forEach(async (run) => {
     await SERVER_FAULTS[run.drawn.fault]?.(run.database);
-    run.faultAt = Math.floor(Date.now() / 1000);
+    // A change of the CIB first waits for those of the other cases.
+    run.faultAt = nodeFault ? beganAt : nowSeconds();
+    if ((await run.database.serversBefore(beganAt)) > 1) throw new Error('the primary changed before the fault');
     if (promised.includes(run)) await pass(run);
   });
   const others = runs.filter((run) => !promised.includes(run) && !run.isFailed);
@@ -158,5 +163,5 @@ const cases = Array.from({ length: seedsOr(20) }, (_, index) => drawCase(FIRST_S
 for (const [kind, same] of groupBy(cases, ({ fault }) => (fault in NODE_FAULTS ? fault : 'faults of one server'))) {
   const labs = Math.ceil(same.length / CASES_PER_LAB);
   for (const [index, group] of groupBy(same, (drawn) => same.indexOf(drawn) % labs))
-    t.test(`${kind}, lab ${index + 1}`, REQUIREMENTS, (t) => runTogether(t, group));
+    t.test(`${kind}, lab ${index + 1}`, { ...REQUIREMENTS }, (t) => runTogether(t, group));
 }

@@ -247,6 +247,21 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     t.equal(await run('node2', `cat ${DATA}/server.crt`), 'node2\n', 'it keeps its own files');
   },
 
+  async 'a candidate fetches several segments from a standby that may not be promoted'(t) {
+    const primary = await complete();
+    const [behind = '', banned = ''] = others(primary);
+    await run(primary, `crm -w configure location reports-only pgsql role=Promoted -inf: ${banned}`);
+    const sender = psql(`SELECT pid FROM pg_stat_replication WHERE application_name = '${behind}'`);
+    await run(primary, `kill -STOP $(${sender}); ${psql('SELECT pg_switch_wal()')}`);
+    await write(primary);
+    await crm('lab', 'kill', primary);
+    await until(behind, 'crm_mon -1', new RegExp(`vip.*Started ${behind}`));
+    t.match(await run(behind, LOG), /metronome: fetch$/m);
+    await until(primary, 'crm_mon -1', /Online: \[ node1 node2 node3/);
+    await assertAllRows(t, await complete());
+    await run(behind, 'crm -w configure delete reports-only');
+  },
+
   async "a standby is restarted with its primary's higher limit, unless it is unmanaged"(t) {
     const primary = await complete();
     const [raised = '', unmanaged = ''] = NODES.filter((node) => node !== primary);

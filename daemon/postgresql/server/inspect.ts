@@ -28,7 +28,8 @@ const OWN_SETTINGS = [
 /**
  * A value can contain a password, so only its digest leaves the server. A restart changes no fixed setting.
  * A fallback puts all start-time values on the command line, so their source says nothing. `setting` can have another
- * notation than `boot_val`, such as octal.
+ * notation than `boot_val`, such as octal. `pending_restart` stays set after the removal of a line that never
+ * took effect.
  */
 const QUERY = `SELECT
   (SELECT coalesce(json_object_agg(name, left(encode(sha256(textsend(setting)), 'hex'), 8) ORDER BY name), '{}')
@@ -40,7 +41,9 @@ const QUERY = `SELECT
     FROM (SELECT *, row_number() OVER () AS place FROM pg_hba_file_rules) rule
     WHERE error IS NULL AND user_name <> '{${ROLE}}'
       AND NOT (database = '{replication}' AND auth_method = 'reject')) AS access,
-  ARRAY(SELECT name FROM pg_settings WHERE pending_restart AND source <> 'command line' ORDER BY 1) AS "pendingRestart",
+  ARRAY(SELECT name FROM pg_settings WHERE pending_restart AND source <> 'command line'
+    AND (source = 'configuration file' OR lower(name) IN (SELECT lower(name) FROM pg_file_settings))
+    ORDER BY 1) AS "pendingRestart",
   ARRAY(SELECT name FROM pg_settings WHERE name = ANY ($2) AND source = 'command line') AS "raisedLimits",
   CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() ELSE false END AS "isPaused",
   ARRAY(SELECT slot_name::text FROM pg_replication_slots slot

@@ -145,6 +145,11 @@ END`);
     return { address, at: Number(at) };
   }
 
+  /** How many servers have acknowledged rows before a time, in seconds since 1970. */
+  async serversBefore(seconds: number): Promise<number> {
+    return Number(await this.lab.run('client', `awk -F '|' '$4 < ${seconds} && !seen[$2, $3]++' ${this.log} | wc -l`));
+  }
+
   /** @returns the numbers of the acknowledged rows, and those that the primary lacks */
   async lostRows(): Promise<{ acknowledged: string[]; lost: string[] }> {
     await this.stopWriting();
