@@ -46,7 +46,9 @@ async function prepare(drawn: Case, database: Database): Promise<void> {
   await database.startWriting();
   await database.sql('node1', 'SELECT pg_switch_wal()');
   await awaitWarnings(drawn, database);
-  for (const [name, node] of drawn.handicaps) await HANDICAPS[name]?.impose(database, node);
+  // A change of the members needs the standbys that remain.
+  const handicaps = drawn.handicaps.toSorted(([a], [b]) => Number(b === 'excluded') - Number(a === 'excluded'));
+  for (const [name, node] of handicaps) await HANDICAPS[name]?.impose(database, node);
 }
 
 /** A file that does not load hides the node's other mistakes, so one of them is enough for each node. */

@@ -213,11 +213,11 @@ const STAGES: Record<string, (t: Test) => Promise<void>> = {
     await run('node2', drop('own'));
     for (const node of ['node1', 'node3']) await until(node, warning, /the primary lacks the physical slots wide/);
     t.match(await run('node3', slots), /^late:true (?:own\S+ )*used:true wide:true$/m);
-    await run('node2', psql(create('wide')));
-    await until('node1', `${warning} || echo none`, /^none$/m);
-    await run('node2', drop('late|wide'));
-    await until('node1', slots, /^\n$/);
-    await run('node3', drop('used|wide'));
+    await run('node2', `${psql(create('wide'))}; ${drop('late')}`);
+    for (const node of ['node1', 'node3']) await until(node, `${warning} || echo none`, /^none$/m);
+    await run('node2', drop('wide'));
+    await until('node3', slots, /^used:true$/m);
+    await run('node3', drop('used'));
   },
 
   async 'a primary that no standby reaches makes way'(t) {

@@ -119,7 +119,7 @@ END`);
       `for row in $(seq 100000); do
         [ ! -e ${this.log}.end ] || break
         ${this.write}
-        sleep 0.4
+        sleep 1
       done`,
     );
     await this.lab.until('client', `cat ${this.log}`, /\|/);

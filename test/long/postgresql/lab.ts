@@ -37,6 +37,7 @@ interface Result {
 export class Lab {
   readonly directory = mkdtempSync(join(tmpdir(), 'metronome-lab-'));
   private configuring: Promise<unknown> = Promise.resolve();
+  private checking: Promise<HealthFinding[]> | undefined;
 
   crm(...words: readonly string[]): Promise<Result> {
     const { directory } = this;
@@ -67,7 +68,7 @@ export class Lab {
 
   /** @throws on timeout */
   async until(node: string, script: string, expected: RegExp): Promise<string> {
-    for (const start = performance.now(); ; await pauseBeforeRetry(start, 1000)) {
+    for (const start = performance.now(); ; await pauseBeforeRetry(start, 2000)) {
       const { output } = await this.attempt(node, script);
       if (expected.test(output)) return output;
       if (performance.now() > start + WAIT_TIMEOUT_MS)
@@ -82,8 +83,13 @@ export class Lab {
     return done;
   }
 
-  health = async (): Promise<HealthFinding[]> =>
-    findingsIn(await this.run('node2', 'crm -o json cluster health --cib-only 2> /dev/null || true'));
+  /** The cases that ask at the same time share one run. */
+  health(): Promise<HealthFinding[]> {
+    this.checking ??= this.run('node2', 'crm -o json cluster health --cib-only 2> /dev/null || true')
+      .then(findingsIn)
+      .finally(() => (this.checking = undefined));
+    return this.checking;
+  }
 
   /** A fenced node stays off. The token is long, so that a busy machine fences no other. */
   async start(): Promise<void> {
