@@ -51,7 +51,7 @@ export const APPLY = command({
     'without statements, or with a reference to an object that would be deleted, is refused, unless crm runs with --force. The change is verified and confirmed as in `commit`.\n\n' +
     "An operator's stop, move, ban, standby or maintenance stays in place, and is listed. It ends if the files state " +
     'another value that is new since the last `apply`. One that an `apply` has written ends when the files drop it. ' +
-    '--keep-operations keeps all of these states, and --end-operations ends all that the files lack.\n\n' +
+    "--keep-operations keeps all of these states, and --end-operations ends those that the files lack, but a node's only if the files name it.\n\n" +
     '--plan only shows the changes and their impact; the exit status is 0 without changes, 2 with changes, and 1 if they would be refused. ' +
     'With --at, it evaluates the rules at another time, as `plan` does. ' +
     'With --snapshot, it plans against the file that `snapshot` saved, and needs no cluster. ' +

@@ -115,7 +115,7 @@ export const DESCRIPTIONS: Readonly<Record<string, Description>> = {
   op_defaults: {
     summary: 'Set operation defaults',
     usage: '[<id>:] [rule <rule> ...] <attribute>=<value> [<attribute>=<value> ...]',
-    help: "Sets attributes for every operation that does not have them itself. It creates no monitors.\n\nThe cluster ignores the timeouts that an agent's metadata advises: without a setting here or on the operation, the timeout is 20s. `primitive` adds the advised ones that are longer.",
+    help: 'Sets attributes for every operation that does not have them itself. It creates no monitors.\n\nWithout a timeout here or on the operation, an action gets the longer of 20s and what its agent advises. A timeout here replaces that advice, but does not shorten a stop or a demotion.',
     examples: ['op_defaults timeout=60s'],
   },
   role: {

@@ -45,7 +45,7 @@ export const CHECK = command({
   later: true,
   summary: 'Check configuration files, without a cluster',
   help:
-    'Reports everything that a commit of the files would, as FILE:LINE:COLUMN: error: message. The files make one ' +
+    'Reports the findings of a commit that need no running cluster, as FILE:LINE:COLUMN: error: message. The files make one ' +
     'configuration, as for `configure apply`. A directory stands for its *.crm files, and - for standard input. Of a ' +
     'file named *.test, the syntax of its failover tests is checked. The exit status is 1 if there is an error. ' +
     'Common mistakes are printed as notes, which do not change it.\n\n' +
