@@ -112,7 +112,7 @@ export const STORED_TEXT: readonly (readonly [reason: string, ...paths: string[]
     'cib/options/remote-watchdog.ts',
     'lib/hosts/steps/stored-delays.ts',
     'lib/patching/record.ts',
-    'lib/prediction/engine/world.ts',
+    'lib/player/world.ts',
     'lib/simulation/simulated-cluster.ts',
     'tools/crm_failcount.ts',
     'tools/pcs/stonith/scsi.ts',

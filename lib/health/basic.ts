@@ -12,7 +12,7 @@ import { tryParseJson } from '../os/json.js';
 import { reasonOn } from '../os/processes/host-error.js';
 import { servicesBy } from '../os/processes/services.js';
 import { installPrefix } from '../os/processes/subdaemon.js';
-import { hasNeverRun } from '../prediction/engine/predict.js';
+import { hasNeverRun } from '../player/player.js';
 import { commitWarning } from '../setup/memory.js';
 import { redirectionWarning } from '../setup/migration/redirect.js';
 import { fits } from '../shape/check.js';

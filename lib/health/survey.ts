@@ -11,7 +11,7 @@ import type { PresentCluster } from '../../cib/cluster/model/tense.js';
 import { Parts } from '../../cib/cluster/parts.js';
 import { groupBy } from '../../cib/order/lists.js';
 import type { Element } from '../../cib/xml/element.js';
-import { scheduleWithLoads } from '../prediction/engine/loads.js';
+import { scheduleWithLoads } from '../player/loads.js';
 import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
 import { savedVotes } from '../protection/read-votes.js';
 import type { MembershipFacts, NodeFacts, RecordedDuration } from './facts.js';

@@ -11,7 +11,7 @@ import { agentCall } from '../agents/call.js';
 import type { Operation } from '../history/incidents/evidence.js';
 import { runOrThrow, runToolOrThrow, type Setup } from '../hosts/setup.js';
 import { addressOf } from '../patching/nodes.js';
-import { monitorOf } from '../prediction/engine/events.js';
+import { monitorOf } from '../player/events.js';
 import { number, object, text, type ValueOf, where } from '../shape/shape.js';
 import { currentState } from '../waiting/waiting.js';
 import type { LiveContext } from './context.js';

@@ -5,7 +5,7 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { lacksQuorum } from '../../cib/cluster/quorum.js';
 import { causeLines } from '../services/cause.js';
 import { causesOf } from '../services/causes.js';
-import { played } from '../services/copy.js';
+import { idleWith } from '../services/copy.js';
 import { PROMOTION_SCORES } from '../services/obstacles/attributes.js';
 import { excusesIn } from '../services/obstacles/views.js';
 import { type PredictedOutage, predictedOutages } from '../services/predicted-outages.js';
@@ -20,7 +20,7 @@ export function forbiddenPromotions(ids: readonly string[], cluster: Cluster): O
     .map((id) => allowedBy(cluster, toPromote(id)))
     .filter((each) => !willRun(cluster, each) && workingCount(cluster, toRun(each.id)) > 0);
   if (unpromoted.length === 0) return [];
-  const scored = played(cluster, [PROMOTION_SCORES]);
+  const scored = idleWith(cluster, [PROMOTION_SCORES]);
   // These have not been promoted before.
   const obstacles = excusesIn(scored).map((each) => ({ ...each, isForNew: false }));
   return predictedOutages(scored, unpromoted, [], obstacles).flatMap(({ requirement, excuses }) =>

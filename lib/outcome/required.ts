@@ -13,7 +13,7 @@ import { UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Impact } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
-import { played } from '../services/copy.js';
+import { idleWith } from '../services/copy.js';
 import { lastingExcess } from '../services/excess.js';
 import { AGENTS } from '../services/obstacles/attributes.js';
 import { excusesIn } from '../services/obstacles/views.js';
@@ -72,7 +72,7 @@ export async function requiredAfter(change: Change): Promise<Required> {
   const effects = impact?.effects ?? [];
   const startsAgent = effects.some(({ what, to }) => to !== undefined && what !== 'Stop' && what !== 'Demote');
   const isJoining = after.nodes.some(({ pending }) => pending);
-  const withAttributes = lost.length > 0 && startsAgent && played(after, [AGENTS]);
+  const withAttributes = lost.length > 0 && startsAgent && idleWith(after, [AGENTS]);
   const certain = lost.filter(
     (requirement) => !(requirement.isNew && isJoining) && !(withAttributes && willRun(withAttributes, requirement)),
   );

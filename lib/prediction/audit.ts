@@ -19,11 +19,11 @@ import { unmonitoredAmong } from '../services/unmonitored.js';
 import type { ActionTimes } from '../simulation/execute.js';
 import { agentVerdicts } from './databases.js';
 import { type Downtime, predictDowntime, type Timing } from './downtime.js';
+import type { DoubleRun } from './engine/double-runs.js';
 import { blockageOf, doubleRunCause, type Effects, effectsOf } from './engine/effects.js';
 import { failPermanently, isConfinedTo, Shortcuts } from './engine/parts.js';
 import { type Prediction, predict } from './engine/predict.js';
 import { isolate } from './engine/split.js';
-import type { DoubleRun } from './engine/strays.js';
 import { serviceFaults } from './outages.js';
 
 /** The predicted effects of one failure. */

@@ -9,6 +9,7 @@ import type { Element } from '../../cib/xml/element.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import type { Configuration } from '../fencing/configuration.js';
 import { hostCheck, makeDevice, mayTarget, UNKNOWN_AGENT, unfences } from '../fencing/device.js';
+import type { FencingAnswer, Infrastructure, World } from '../player/world.js';
 import {
   canFence,
   type FencingPlan,
@@ -19,7 +20,6 @@ import {
   whyImpossible,
 } from '../protection/fencing-plan.js';
 import { fencerOn, membersOf, type Protection } from '../protection/protection.js';
-import type { FencingAnswer, Infrastructure, World } from './engine/world.js';
 
 type Observed = Pick<Protection, 'sbd' | 'rehearsals'>;
 

@@ -1,4 +1,5 @@
 /** Which outages are faults: those that follow a failure, and those that last once the cluster is idle. */
+
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { isMaskedProbe } from '../../cib/cluster/history/operation.js';
 import { primitivesOf } from '../../cib/cluster/model/relations.js';
@@ -13,11 +14,12 @@ import {
 } from '../../cib/cluster/placement/services.js';
 import { isInFencedBoot } from '../../cib/document/boots.js';
 import { groupBy } from '../../cib/order/lists.js';
+import { hasNeverRun } from '../player/player.js';
 import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
 import { relationsIn } from '../scheduler/dependencies/relations.js';
 import { type Account, accountOf, nodesOutOfSight } from '../services/account.js';
 import { isSettled } from '../services/states.js';
-import { hasNeverRun, type Prediction } from './engine/predict.js';
+import type { Prediction } from './engine/predict.js';
 
 export interface ServiceFaults {
   /** By configured id. */

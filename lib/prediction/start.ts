@@ -8,11 +8,12 @@ import { openVoteReader } from '../clients/membership/open.js';
 import { withClient } from '../clients/with-client.js';
 import type { QuorumVotes } from '../corosync/votes.js';
 import type { Environment } from '../os/environment.js';
+import type { AgentModel } from '../player/agent-model.js';
+import { hasNeverRun } from '../player/player.js';
 import { membersOf } from '../protection/protection.js';
 import { quorumVotes, savedVotes } from '../protection/read-votes.js';
 import { schedule } from '../scheduler/schedule.js';
-import type { AgentModel } from './engine/agent-model.js';
-import { baseline, hasNeverRun, NO_STATUS, type Prediction } from './engine/predict.js';
+import { baseline, NO_STATUS, type Prediction } from './engine/predict.js';
 import { infrastructureOf } from './infrastructure.js';
 
 export interface PredictionContext {

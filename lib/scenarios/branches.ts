@@ -1,10 +1,10 @@
 /** Applies an event to one branch of a scenario. A race between partitions creates a branch for each result. */
 
+import type { Fault } from '../player/world.js';
 import { onlineNodes } from '../prediction/audit.js';
 import { withoutFencingRetry } from '../prediction/engine/fencing-retry.js';
 import type { Prediction } from '../prediction/engine/predict.js';
 import { heal, isolate, predictSides, type Situation, split, undivided } from '../prediction/engine/split.js';
-import type { Fault } from '../prediction/engine/world.js';
 import { type Resolved, resolveEvent, type SideEvent } from './events.js';
 import { nodeNames, type Progress } from './progress.js';
 import type { NodeReference, ScenarioEvent } from './scenario.js';

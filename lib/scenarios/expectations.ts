@@ -3,9 +3,9 @@
 import type { Action } from '../../cib/cluster/model/action.js';
 import type { Graph } from '../../cib/cluster/model/graph.js';
 import { configuredIdOf, nodesOf } from '../../cib/cluster/placement/services.js';
+import type { PlayedTransition } from '../player/play.js';
+import { doubleRunsIn } from '../prediction/engine/double-runs.js';
 import { doubleRunTexts } from '../prediction/engine/effects.js';
-import type { PlayedTransition } from '../prediction/engine/play.js';
-import { doubleRunsIn } from '../prediction/engine/strays.js';
 import { meets } from '../services/presence.js';
 import { clusterFailure } from './cluster-state.js';
 import {

@@ -1,6 +1,6 @@
 /** A file of failover tests, as data. */
 import type { DeviceAlgorithm } from '../corosync/votes.js';
-import type { TicketChange } from '../prediction/engine/events.js';
+import type { TicketChange } from '../player/events.js';
 
 export interface ResourceReference {
   readonly id: string;

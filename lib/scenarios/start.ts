@@ -10,8 +10,9 @@ import type { CibClient } from '../clients/cib/client.js';
 import { heldCopy, resourcesToStop } from '../editing/holds.js';
 import { ChangeComparison, installedChanges, scheduleConfigured, withStatus } from '../editing/impact.js';
 import { removedIds } from '../editing/workspace.js';
-import { USUAL_AGENTS } from '../prediction/engine/agent-model.js';
-import { hasNeverRun, type Prediction } from '../prediction/engine/predict.js';
+import { USUAL_AGENTS } from '../player/agent-model.js';
+import { hasNeverRun } from '../player/player.js';
+import type { Prediction } from '../prediction/engine/predict.js';
 import { baselineFor, type PredictionContext } from '../prediction/start.js';
 
 /** The baseline after a commit, which first stops the running resources that it removes. Both CIBs have the status. */

@@ -3,14 +3,13 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import type { Node } from '../../cib/cluster/model/node.js';
 import { cloneOf, primitivesOf, printableId, within } from '../../cib/cluster/model/relations.js';
-import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { overrideMeta, resourcesIn, sectionEntries } from '../../cib/view/view.js';
 import type { Element } from '../../cib/xml/element.js';
+import { playUntilIdle } from '../player/player.js';
 import { schedule } from '../scheduler/schedule.js';
 import { SimulatedCluster } from '../simulation/simulated-cluster.js';
-import { simulateTransition } from '../simulation/transition.js';
-import { copiesOf } from './requirements.js';
 
 /** A harmless reason for an instance to be down, such as a standby, and the edit that ends it. */
 export interface Excuse {
@@ -29,7 +28,6 @@ export interface Excuse {
   apply(copy: Copy): void;
 }
 
-const MAX_TRANSITIONS = 5;
 /** The attributes that the cluster sets for one node. */
 const OWN_ATTRIBUTE = /^(?:#|fail-count-|last-failure-|(?:standby|maintenance|shutdown|terminate)$)/;
 
@@ -80,9 +78,9 @@ export class Copy extends SimulatedCluster {
         this.setAttribute(state, name, value);
   }
 
-  /** Lets every node promote these primitives, as their agents can. */
-  score(isChosen: (primitive: Primitive) => boolean): void {
-    const chosen = primitivesOf(this.original).filter((each) => cloneOf(each)?.promotable && isChosen(each));
+  /** Lets every node promote every promotable primitive, as its agent can. */
+  score(): void {
+    const chosen = primitivesOf(this.original).filter((each) => cloneOf(each)?.promotable);
     for (const name of new Set(chosen.map((each) => `master-${printableId(each)}`)))
       for (const node of this.original.nodes)
         if ((node.seen || node.remote) && !(Number(node.attributes.get(name)) > 0))
@@ -91,17 +89,12 @@ export class Copy extends SimulatedCluster {
 }
 
 /**
- * The scheduler's result once every action has succeeded. A clone that runs nowhere has no promotion scores yet.
- * @param start the state in which the excuses apply: the cluster, or an earlier play of it
+ * The scheduler's result once the cluster is idle, if every action succeeds.
+ * @param start the state in which the excuses apply: the cluster, or an earlier result for it
  */
-export function played(cluster: Cluster, excuses: readonly Pick<Excuse, 'apply'>[], start = cluster): Cluster {
+export function idleWith(cluster: Cluster, excuses: readonly Pick<Excuse, 'apply'>[], start = cluster): Cluster {
   const copy = new Copy(cluster, start);
   for (const { apply } of excuses) apply(copy);
-  copy.score(({ xml: { id = '' } }) => copiesOf(cluster, { id }).every(({ activeNodes }) => activeNodes.length === 0));
-  const simulated = new SimulatedCluster(copy.cib, Math.floor(copy.time / 1000));
-  for (let round = 1; ; round++) {
-    const next = schedule(copy.cib, { now: copy.time, noCounts: true });
-    if (!next.graph?.synapses.length || round === MAX_TRANSITIONS) return next;
-    simulateTransition(next, next.graph, simulated, [], () => {});
-  }
+  const first = schedule(copy.cib, { now: copy.time, noCounts: true });
+  return first.graph?.synapses.length ? playUntilIdle(first, { origin: cluster }).result() : first;
 }

@@ -9,7 +9,7 @@ import { lacksQuorum } from '../../cib/cluster/quorum.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { stampText } from '../../cib/time/text.js';
 import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
-import { type Excuse, played } from './copy.js';
+import { type Excuse, idleWith } from './copy.js';
 import { laterTimes } from './later.js';
 import { AGENTS } from './obstacles/attributes.js';
 import { cleanUp } from './obstacles/edits.js';
@@ -43,7 +43,7 @@ export function predictedOutages(
 ): PredictedOutage[] {
   const doubtful = requirements.filter((requirement) => !willRun(cluster, requirement));
   if (doubtful.length === 0) return [];
-  const end = played(cluster, []);
+  const end = idleWith(cluster, []);
   const short = doubtful.filter((requirement) => !willRun(end, requirement));
   const kindOf = (requirement: Requirement): string => {
     if (requirement.id !== nameOf(requirement)) return 'numbered';
@@ -58,7 +58,7 @@ export function predictedOutages(
     // An obstacle ends after the cluster has reacted to it, and stickiness can keep a resource where it went.
     // A spare instance of a unique clone may then replace a stopped one, so that applies only to the clone as a whole.
     const start = kind !== 'numbered' && isReversible(cluster) ? end : cluster;
-    const play: Play = (excuses) => played(cluster, excuses, start);
+    const play: Play = (excuses) => idleWith(cluster, excuses, start);
     const excused = excusesOf(cluster, end, play, same, own.filter(counts), ending.filter(counts));
     return same.map((requirement) => {
       const excuses = excused.get(requirement) ?? [];
@@ -92,7 +92,7 @@ function excusesOf(
   attempt(requests);
   if (open.length === 0) return excused;
   // What has failed on its other nodes does not wait for one in standby.
-  const cleaned = cluster.failedOperations.length > 0 ? played(cluster, [{ apply: cleanUp }]) : end;
+  const cleaned = cluster.failedOperations.length > 0 ? idleWith(cluster, [{ apply: cleanUp }]) : end;
   open = open.filter((requirement) => !willRun(cleaned, requirement));
   const services = servicesNeededBy(cluster, open);
   const excuses = [...obstacles, ...requests].filter(({ service }) => service === undefined || services.has(service));
@@ -101,7 +101,7 @@ function excusesOf(
   const isAgent = (each: Requirement): boolean =>
     !each.isPromoted && scheduledCount(end, each) === 0 && !open.some(({ id }) => id === each.id);
   if (open[0]?.isNew && requirementsMetBy(lifted).some(isAgent)) {
-    const unruled = played(cluster, [AGENTS]);
+    const unruled = idleWith(cluster, [AGENTS]);
     attempt([...excuses, AGENTS], (requirement) => !willRun(unruled, requirement));
   }
   for (const time of open.length > 0 ? laterTimes(cluster, services) : []) {

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { excessText } from './account.js';
-import { type Excuse, played } from './copy.js';
+import { type Excuse, idleWith } from './copy.js';
 import { lastingExcess } from './excess.js';
 import { AGENTS } from './obstacles/attributes.js';
 import { excusesIn } from './obstacles/views.js';
@@ -72,7 +72,7 @@ export function outageOf(cluster: Cluster, requirement: Requirement): Outage {
 
 /** Whether agents can still meet these requirements, by setting attributes. */
 export function dependsOnAgents(cluster: Cluster, requirements: readonly Requirement[]): boolean {
-  const end = requirements.length > 0 && played(cluster, [AGENTS]);
+  const end = requirements.length > 0 && idleWith(cluster, [AGENTS]);
   return end && requirements.every((requirement) => willRun(end, requirement));
 }
 

@@ -5,8 +5,7 @@ import { primitivesIn } from '../../cib/cluster/model/relations.js';
 import type { Resource } from '../../cib/cluster/model/resource.js';
 import { Role } from '../../cib/cluster/model/role.js';
 import type { Element } from '../../cib/xml/element.js';
-import { USUAL_AGENTS } from '../prediction/engine/agent-model.js';
-import { reactionTo } from '../prediction/engine/change.js';
+import { playUntilIdle } from '../player/player.js';
 import { schedule } from '../scheduler/schedule.js';
 import { accountOf } from '../services/account.js';
 import { Copy } from '../services/copy.js';
@@ -110,7 +109,7 @@ const effectOf = (subject: Subject, after: Subject, runs: readonly Cluster[]): E
 
 /** The scheduler's results from the first until the cluster is idle. */
 function runsFrom(first: Cluster, origin: Cluster): Cluster[] {
-  const { transitions } = reactionTo(first, { agents: USUAL_AGENTS, origin });
+  const { transitions } = playUntilIdle(first, { origin });
   return [first, ...transitions.slice(1).map((each) => each.cluster)];
 }
 

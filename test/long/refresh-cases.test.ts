@@ -14,8 +14,7 @@ import { parseXml } from '../../cib/xml/parse.js';
 import type { ErasedHistory } from '../../lib/clients/cib/client.js';
 import { rescheduled } from '../../lib/editing/impact/course.js';
 import { interruptionsUntilProbed } from '../../lib/editing/impact/probes.js';
-import { USUAL_AGENTS } from '../../lib/prediction/engine/agent-model.js';
-import { reactionTo, wholeTransition } from '../../lib/prediction/engine/change.js';
+import { playUntilIdle, wholeTransition } from '../../lib/player/player.js';
 import { schedule } from '../../lib/scheduler/schedule.js';
 import { NEEDS_CASES } from '../harness/repository.js';
 import { findSuite } from '../lib/scheduler/cases.js';
@@ -54,7 +53,7 @@ async function idleCluster(file: string): Promise<Cluster | undefined> {
   let cluster: Cluster = schedule(root, run);
   for (let round = 0; round < MAX_ROUNDS; round++) {
     if (wholeTransition(cluster).operations.length === 0) return cluster;
-    cluster = rescheduled(cluster, reactionTo(cluster, { agents: USUAL_AGENTS }).status());
+    cluster = rescheduled(cluster, playUntilIdle(cluster).status());
   }
   return undefined;
 }

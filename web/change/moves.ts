@@ -6,7 +6,7 @@ import { CibError } from '../../cib/result/error.js';
 import { upgradeConfigured } from '../../cib/upgrade/configured.js';
 import { equal } from '../../cib/xml/element.js';
 import type { CibClient } from '../../lib/clients/cib/client.js';
-import { foresee } from '../../lib/editing/holds.js';
+import { idleStateOf } from '../../lib/editing/holds.js';
 import {
   type CheckedMove,
   checkMove,
@@ -39,7 +39,7 @@ export async function blockedMoves(client: CibClient, { base, cib }: Edits, now:
   });
   if (moves.length === 0) return [];
   const scheduled = schedule((await upgradeConfigured(cib.clone())).root, { now, explain: true });
-  const { cluster: settled } = await foresee(client, cib, now);
+  const { cluster: settled } = await idleStateOf(client, cib, now);
   return moves.flatMap((id) => {
     const locations = instancesNamed(scheduled, id).flatMap((each) => each.locations);
     const node = locations.find((each) => each.id.startsWith(MOVE_PREFIX))?.nodes[0]?.node.name;

@@ -12,8 +12,8 @@ import { instancesFor, nameOf, type Requirement, requirementsMetBy, toRun } from
 import type { Phase } from '../../waiting/phase-timeout.js';
 import { currentState, partsOf, stateIn } from '../../waiting/state.js';
 import type { Impact } from '../impact/impact.js';
-import { foresee } from './foresee.js';
 import { BY_TARGET_ROLE, type HoldMethod } from './hold.js';
+import { idleStateOf } from './idle-state.js';
 
 export interface RestartRequest {
   readonly ids: readonly string[];
@@ -55,9 +55,9 @@ export async function planRestart(
 ): Promise<RestartPlan> {
   const { cib, cluster: before } = await (read ? stateIn(read, client, now) : currentState(client, now));
   const heldCib = (request.on?.method ?? BY_TARGET_ROLE).add(cib, request.ids, `${purposeOf(request)}-0`);
-  const { cluster: held } = await foresee(client, heldCib, now.getTime());
+  const { cluster: held } = await idleStateOf(client, heldCib, now.getTime());
   // Resources that would stop without the restart are not expected to start again.
-  const { cluster: unheld } = await foresee(client, cib, now.getTime());
+  const { cluster: unheld } = await idleStateOf(client, cib, now.getTime());
   const stopping = withinAll(before.resources)
     .flatMap(({ xml, id }) => xml.id ?? id)
     .filter(

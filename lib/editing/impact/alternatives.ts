@@ -3,7 +3,7 @@
 import { recordedId, withoutInstance } from '../../../cib/cluster/find.js';
 import { cloneOf, groupOf, printableId } from '../../../cib/cluster/model/relations.js';
 import { firstOf, groupBy } from '../../../cib/order/lists.js';
-import { EXTREME_AGENTS, FEWEST_ABORTS, maySetScore, scoringFirst } from '../../prediction/engine/agent-model.js';
+import { EXTREME_AGENTS, FEWEST_ABORTS, maySetScore, scoringFirst } from '../../player/agent-model.js';
 import { type Course, courseOf } from './course.js';
 import type { Doubt, Effect } from './impact.js';
 import { isRoleChange, nameIn } from './net.js';
@@ -15,8 +15,8 @@ const MAX_NAMED_RESOURCES = 5;
 /** Above this, only an abort that is sure to matter is worth another course. */
 const MAX_REPLAYED_RESOURCES = 500;
 
-export function otherCourses({ commit, transitions, net, isEndless }: Course): Course[] {
-  if (transitions.length === 1 || net.size === 0 || isEndless || commit.isSingle) return [];
+export function otherCourses({ commit, transitions, net, ending }: Course): Course[] {
+  if (transitions.length === 1 || net.size === 0 || ending === 'endless' || commit.isSingle) return [];
   const { size } = commit.after.resourcesById;
   const isRacing = transitions.some(
     ({ hasNewState, operations }) => hasNewState || operations.some(({ task }) => task === 'clear_failcount'),
@@ -30,7 +30,7 @@ export function otherCourses({ commit, transitions, net, isEndless }: Course): C
   return [FEWEST_ABORTS, ...timings, ...[...new Set(scoring)].map(scoringFirst)]
     .slice(0, Math.max(affordable, isRacing ? 1 : 0))
     .map((agents) => courseOf(commit, agents))
-    .filter((course) => !course.isEndless);
+    .filter((course) => course.ending !== 'endless');
 }
 
 /** Adds the interruptions that only other courses have, and the other nodes on which each effect may end. */
@@ -56,7 +56,7 @@ export function withAlternatives(effects: readonly Effect[], course: Course, oth
       .get(name)
       ?.some((each) => !isRoleChange(each) && each.to !== undefined && each.to !== each.from);
     if (hasArrival && !isRoleChange(effect) && (effect.to ?? effect.from) === effect.from) return effect;
-    const planned = targetsOf(byName.get(name));
+    const planned = [...targetsOf(byName.get(name)), ...targetsOf(course.net.get(name))];
     const possible = others.flatMap((other) =>
       isRoleChange(effect) ? promotedIn(other, name) : targetsOf(other.net.get(name)),
     );
@@ -110,7 +110,7 @@ export function doubtsAbout(
   others: readonly Course[],
   unscored: readonly string[],
 ): Doubt[] {
-  if (course.isEndless)
+  if (course.ending === 'endless')
     return [{ text: 'the cluster may not become idle, because each transition causes another', mayInterrupt: true }];
   const uncertain = effects.filter((effect) => effect.uncertain);
   const planned = new Set(effects.map((effect) => nameIn(course.commit.after, effect)));

@@ -5,21 +5,21 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { memoized } from '../../../cib/order/memo.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { AgentModel } from '../../prediction/engine/agent-model.js';
+import type { AgentModel } from '../../player/agent-model.js';
+import { scheduleWithLoads } from '../../player/loads.js';
+import { movingParts } from '../../player/moving-parts.js';
 import {
+  type PlayOptions,
+  playUntilIdle,
   type Reaction,
-  type ReactionOptions,
-  reactionTo,
   type Transition,
   wholeTransition,
-} from '../../prediction/engine/change.js';
-import { scheduleWithLoads } from '../../prediction/engine/loads.js';
-import { movingParts } from '../../prediction/engine/moving-parts.js';
+} from '../../player/player.js';
 import { withStatus } from './edits.js';
 import type { Effect } from './impact.js';
 import { isRoleChange, type NetEffects, nameIn, netEffects } from './net.js';
 import { recordedCauses } from './recorded.js';
-import { effectOf, effectsOf, withCause, without } from './summary.js';
+import { effectOf, effectsOf, keyOf, withCause, without } from './summary.js';
 
 export interface Commit {
   /** The scheduler's result for the new configuration with the current status. */
@@ -30,7 +30,7 @@ export interface Commit {
   readonly isSingle?: boolean;
 }
 
-export interface Course extends Reaction {
+export interface Course extends Pick<Reaction, 'transitions' | 'ending' | 'status'> {
   readonly commit: Commit;
   readonly agents: AgentModel;
   /** Those of the transitions that precede the change. */
@@ -47,12 +47,12 @@ export const rescheduled = (
 export function courseOf(
   commit: Commit,
   agents: AgentModel,
-  variant: Pick<ReactionOptions, 'unfenceable' | 'explains'> = {},
+  variant: Pick<PlayOptions, 'unfenceable' | 'explains'> = {},
 ): Course {
   const { after, hold, isSingle = false } = commit;
   const options = { agents, isSingle, origin: hold?.cluster, ...variant };
-  const stop = hold && reactionTo(hold.cluster, { ...options, held: hold.ids });
-  const change = reactionTo(stop ? rescheduled(after, stop.status()) : after, options);
+  const stop = hold && playUntilIdle(hold.cluster, { ...options, held: hold.ids });
+  const change = playUntilIdle(stop ? rescheduled(after, stop.status()) : after, options);
   const stops = stop?.transitions ?? [];
   const transitions = [...stops, ...change.transitions];
   return { ...change, commit, agents, stops, transitions, net: netEffects(transitions) };
@@ -76,8 +76,8 @@ const recordOfFirst = memoized(
  * @param summary of `commit.after`, with the causes
  */
 export function effectsOfCourse(course: Course, summary: readonly Effect[]): Effect[] {
-  const { commit, agents, net, stops, transitions, isEndless } = course;
-  if (isEndless) return [...summary];
+  const { commit, agents, net, stops, transitions, ending } = course;
+  if (ending === 'endless') return [...summary];
   const direct = netEffects([wholeTransition(commit.after)]);
   const lines = groupBy(summary, (effect) => nameIn(commit.after, effect));
   const later = transitions.flatMap(({ cluster }, at) =>
@@ -129,13 +129,10 @@ export function effectsOfCourse(course: Course, summary: readonly Effect[]): Eff
       ...((lines.get(name)?.at(-1) === effect && added.get(name)) || []),
     ];
   });
-  const nodes =
-    transitions
-      .at(-1)
-      ?.cluster.changes.filter(({ kind }) => kind === 'node')
-      .map(effectOf) ?? [];
+  const ofNodes = transitions.flatMap(({ cluster }) => cluster.changes.filter(({ kind }) => kind === 'node'));
+  const nodes = new Map(ofNodes.map(effectOf).map((effect) => [keyOf(effect), effect]));
   return [
-    ...without(nodes, summary),
+    ...without([...nodes.values()], summary),
     ...first,
     ...[...added].flatMap(([name, effects]) => (lines.has(name) ? [] : effects)),
   ];

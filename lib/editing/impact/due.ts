@@ -6,7 +6,7 @@ import { outermost, primitivesOf } from '../../../cib/cluster/model/relations.js
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { findNode } from '../../../cib/cluster/nodes.js';
 import { firstOf } from '../../../cib/order/lists.js';
-import { wholeTransition } from '../../prediction/engine/change.js';
+import { wholeTransition } from '../../player/player.js';
 import { leadersOf } from '../../scheduler/graph/deferred-starts.js';
 import type { Course } from './course.js';
 import type { Doubt, Effect } from './impact.js';

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Verb } from '../../../cib/cluster/model/graph.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { groupBy } from '../../../cib/order/lists.js';
-import type { Step as PlayedStep } from '../../prediction/engine/change.js';
+import type { Step as PlayedStep } from '../../player/player.js';
 import type { Effect } from './impact.js';
 import { NON_DISRUPTIVE } from './summary.js';
 

@@ -4,8 +4,8 @@ import { printableId } from '../../../cib/cluster/model/relations.js';
 import { historyIdOn, type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import type { ErasedHistory } from '../../clients/cib/client.js';
-import { type AgentModel, SLOW_PROBES, USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
-import { reactionTo } from '../../prediction/engine/change.js';
+import { type AgentModel, SLOW_PROBES, USUAL_AGENTS } from '../../player/agent-model.js';
+import { playUntilIdle } from '../../player/player.js';
 import { rescheduled } from './course.js';
 import type { Effect } from './impact.js';
 import { netEffects } from './net.js';
@@ -26,7 +26,7 @@ export function interruptionsUntilProbed(probed: Cluster, erased: readonly Erase
       if (keys.has(`${state.id} ${history.id}`)) history.remove();
   const unprobed = rescheduled(probed, status);
   const interruptions = (first: Cluster, agents: AgentModel, strays?: readonly Instance[]): Effect[] =>
-    [...netEffects(reactionTo(first, { agents, origin: probed, strays }).transitions).values()]
+    [...netEffects(playUntilIdle(first, { agents, origin: probed, strays }).transitions).values()]
       .flat()
       .filter(isInterruption);
   const names = firstOf([...new Set(unknown.map(({ primitive }) => printableId(primitive)))], MAX_NAMED_RESOURCES);

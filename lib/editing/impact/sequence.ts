@@ -2,8 +2,7 @@
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { type Element, equal } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
-import { reactionTo } from '../../prediction/engine/change.js';
+import { playUntilIdle } from '../../player/player.js';
 import type { Edits } from '../workspace/merge.js';
 import { predictEdits, withStatus } from './edits.js';
 import type { Impact } from './impact.js';
@@ -27,7 +26,7 @@ export class ImpactSequence {
 
 async function idleStatus(cib: Element, at: number): Promise<Element | undefined> {
   const cluster = await scheduleConfigured(cib, at).catch(ignoreCibError);
-  return cluster && reactionTo(cluster, { agents: USUAL_AGENTS }).status();
+  return cluster && playUntilIdle(cluster).status();
 }
 
 /** A predicted status with the commit's own edits of the status, such as a cleanup or a transient attribute. */

@@ -5,9 +5,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { HORIZON_SECONDS } from '../../../cib/rules/changes.js';
 import { tryInterval } from '../../../cib/time/interval.js';
 import type { Element } from '../../../cib/xml/element.js';
-import { USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
-import { endsReaction } from '../../prediction/engine/change.js';
-import { stallOf } from '../../scheduler/graph/stall.js';
+import { USUAL_AGENTS } from '../../player/agent-model.js';
 import { type Course, courseOf, effectsOfCourse, rescheduled } from './course.js';
 import { type Effect, EXPIRY_SETTINGS, RECHECK, type TimedImpact } from './impact.js';
 import { byService } from './services.js';
@@ -42,12 +40,6 @@ function recheckTime({ commit: { after }, net }: Course): number | undefined {
   const interval = tryInterval(after.options.text.get(RECHECK) ?? '') ?? 0;
   return net.size > 0 && interval > 0 ? Math.floor((after.run.now + interval) / 1000) : undefined;
 }
-
-/** The state after it is not known: it fences a node, restarts a remote connection, stalls, or may lack resources that ACLs hide. */
-const isOpenEnded = ({ commit, transitions }: Course): boolean =>
-  commit.isSingle === true ||
-  transitions.some(endsReaction) ||
-  transitions.some(({ cluster }) => stallOf(cluster) || cluster.changes.some(({ kind }) => kind === 'node'));
 
 /** The scheduler's runs at the given times, and at up to `limit` that it asks for itself. */
 function wakeups(start: Course, times: readonly number[], limit: number): Wakeup[] {
@@ -84,13 +76,13 @@ export interface Outlook {
  */
 export function outlookOf(base: Element, course: Course, unchanged: () => Course): Outlook {
   const { after } = course.commit;
-  if (course.isEndless || !after.nodes.some(({ online }) => online)) return { timed: [] };
+  if (course.ending === 'endless' || !after.nodes.some(({ online }) => online)) return { timed: [] };
   const limit = Math.min(MAX_TIMES, Math.max(MIN_TIMES, TIME_BUDGET / after.resourcesById.size));
   const rules = ruleTimes(base, after);
-  const isOpen = isOpenEnded(course);
-  const recheck = isOpen ? undefined : recheckTime(course);
+  const isIdle = course.ending === 'idle';
+  const recheck = isIdle ? recheckTime(course) : undefined;
   const times = [...[...rules.keys()].slice(0, limit), ...(recheck === undefined ? [] : [recheck])];
-  const found = wakeups(course, times, isOpen ? 0 : limit);
+  const found = wakeups(course, times, isIdle ? limit : 0);
   const needed = found.slice(0, found.findLastIndex(({ interruptions }) => interruptions.length > 0) + 1);
   const named = new Set<string>();
   let anyway: Course | undefined;

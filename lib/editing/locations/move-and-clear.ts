@@ -5,7 +5,6 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { CibError } from '../../../cib/result/error.js';
 import type { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
-import { USUAL_AGENTS } from '../../prediction/engine/agent-model.js';
 import { isSamePlacement, nodesByRole, servingNodes } from '../../services/presence.js';
 import { type MoveGoal, missedGoal } from '../../waiting/goals.js';
 import { busyAmong } from '../../waiting/pending.js';
@@ -148,7 +147,7 @@ async function clearedCib(
 }
 
 const foreseen = async ({ client, now }: Pick<MoveAndClear, 'client' | 'now'>, cib: Element): Promise<State> =>
-  (await import('../holds/foresee.js')).foresee(client, cib, now().getTime(), USUAL_AGENTS);
+  (await import('../holds/idle-state.js')).idleStateOf(client, cib, now().getTime());
 
 async function othersAffected({ client, id, now }: MoveAndClear, state: State, changed: Element): Promise<string[]> {
   const { predictTransition } = await import('../impact/predict.js');

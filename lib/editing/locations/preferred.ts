@@ -20,7 +20,7 @@ import { Element } from '../../../cib/xml/element.js';
 import type { CibClient } from '../../clients/cib/client.js';
 import { unpackWithConstraints } from '../../scheduler/dependencies/dependencies.js';
 import { nodesByRole } from '../../services/presence.js';
-import { foresee } from '../holds/foresee.js';
+import { idleStateOf } from '../holds/idle-state.js';
 import { freeId } from '../workspace/meta.js';
 import { checkPlacing, MoveRefused, type Placing } from './move-and-clear.js';
 
@@ -74,7 +74,7 @@ export async function preferredPlaces(
   loosened: Element,
   ids: readonly string[],
 ): Promise<PreferredPlace[]> {
-  const { cluster: wanted } = await foresee(client, loosened, present.run.now);
+  const { cluster: wanted } = await idleStateOf(client, loosened, present.run.now);
   const isChosen = (resource: Resource | undefined): boolean =>
     resource !== undefined && (ids.length === 0 || ids.includes(resource.xml.id ?? '') || isChosen(resource.parent));
   const primitives = primitivesOf(wanted).filter(isChosen);

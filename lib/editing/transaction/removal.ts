@@ -117,13 +117,13 @@ export class OrderedRemoval {
     await dryRun().catch((error: unknown) => {
       if (!mayBeOutdated(error)) throw error;
     });
-    const [{ foresee }, { stopBefore }] = await Promise.all([
-      import('../holds/foresee.js'),
+    const [{ idleStateOf }, { stopBefore }] = await Promise.all([
+      import('../holds/idle-state.js'),
       import('../holds/stop.js'),
     ]);
     const at = policy.waiter.now().getTime();
     const stop = await stopBefore(ids, found.cib, edits.cib, policy.sparesRemaining === true, at);
-    const { cluster: foreseen } = await foresee(client, stop.cib, at);
+    const { cluster: foreseen } = await idleStateOf(client, stop.cib, at);
     const { activeNodes } = await import('../../services/presence.js');
     const blocked = ids.filter((id) => activeNodes(foreseen, id).length > 0);
     this.throwUnlessForced(blocked, 'cannot stop, because a dependant is blocked');

@@ -6,7 +6,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import { dcVersionOf, hasMetronomeDc } from '../../../cib/document/release.js';
 import { clusterOptions } from '../../../cib/view/view.js';
-import { faultsAfterRepair } from './events.js';
+import { faultsAfterRepair } from '../../player/events.js';
 import type { Prediction } from './predict.js';
 import { predictSides, type SideEvents, type Situation } from './split.js';
 

@@ -11,10 +11,10 @@ import type { Primitive } from '../../../cib/cluster/model/resource.js';
 import type { PredictedCib } from '../../../cib/cluster/model/tense.js';
 import { type Part, Parts } from '../../../cib/cluster/parts.js';
 import { groupBy } from '../../../cib/order/lists.js';
+import { type Assignment, assignmentOf, isMobile, isPlacedByLoad, withOmittedLoad } from '../../player/loads.js';
+import { nextQuorum } from '../../player/quorum.js';
 import { orderingCycles } from '../../scheduler/orderings/cycles.js';
-import { type Assignment, assignmentOf, isMobile, isPlacedByLoad, withOmittedLoad } from './loads.js';
 import { type Prediction, predict } from './predict.js';
-import { nextQuorum } from './quorum.js';
 import { hasPlainNodes, type Risk, riskOf } from './risk.js';
 
 /** Up to this many primitives, the whole cluster is simulated if a failure could rebalance unrelated resources. */

@@ -4,7 +4,7 @@ import { attributeOf } from '../../../cib/cluster/attribute-agents.js';
 import { heldOutText } from '../../../cib/cluster/held-nodes.js';
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { isGuest, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { PredictedCib, PredictedCluster } from '../../../cib/cluster/model/tense.js';
 import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
@@ -16,24 +16,18 @@ import {
   promotedOf,
 } from '../../../cib/cluster/placement/services.js';
 import { dcVersionOf, hasMetronomeDc } from '../../../cib/document/release.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { defaultVotes } from '../../corosync/votes.js';
+import type { AgentModel } from '../../player/agent-model.js';
+import { applyEvent, type ClusterEvent } from '../../player/events.js';
+import { attributesInRules, completePending, hostFaults } from '../../player/history.js';
+import { repeatedAction } from '../../player/idle.js';
+import type { PlayedTransition } from '../../player/play.js';
+import { hasNeverRun, playUntilIdle } from '../../player/player.js';
+import { assumeScores } from '../../player/promotion.js';
+import { type Infrastructure, instanceKey, World, type WorldState, worldOf } from '../../player/world.js';
 import { stallOf } from '../../scheduler/graph/stall.js';
-import type { AgentModel } from './agent-model.js';
-import { applyEvent, type ClusterEvent } from './events.js';
-import { attributesInRules, completePending, hostFaults } from './history.js';
-import { repeatedAction, whyIdle } from './idle.js';
-import { type PlayedTransition, play } from './play.js';
-import { assumeScores } from './promotion.js';
-import { type DoubleRun, doubleRunsIn, unionOf } from './strays.js';
-import { type Infrastructure, instanceKey, World, type WorldState } from './world.js';
-
-/** The base limit. One transition per node is added, because a start may fail on each node in turn. */
-const MAX_TRANSITIONS = 16;
+import { type DoubleRun, doubleRunsIn, unionOf } from './double-runs.js';
 
 export const NO_STATUS = 'all nodes are online, since the CIB has no status';
-
-export const hasNeverRun = (cib: Element): boolean => !cib.child('status')?.child('node_state');
 
 /** An idle cluster, and how it got there. It is the starting point for further events. */
 export interface Prediction extends WorldState {
@@ -58,25 +52,6 @@ export interface Prediction extends WorldState {
   readonly hasQuorum: boolean;
   /** Why the cluster never becomes idle. */
   readonly stalled: string | undefined;
-}
-
-export function worldOf(cluster: Cluster, infrastructure: Infrastructure, agents?: AgentModel): World {
-  const { cib, safeguards, configurationCache, nodes } = cluster;
-  const members = nodes.filter(({ kind }) => kind === 'cluster');
-  const votes = infrastructure.votes ?? defaultVotes(members.map(({ name }) => name));
-  const quorum = { votes, isQuorate: cluster.quorate, isDeviceDown: false, deviceVote: 'granted' as const };
-  const facts = {
-    faults: [],
-    off: new Map(),
-    crashed: new Set<string>(),
-    strays: [],
-    isolated: [],
-    held: [],
-    connectivity: new Map(),
-    quorum,
-  };
-  const run = { now: cluster.run.now, safeguards, configurationCache, noCounts: true };
-  return new World({ cib, run, infrastructure, facts, assumptions: [] }, nodes, agents);
 }
 
 /**
@@ -118,7 +93,7 @@ export function baseline(
   const isOutdated = completePending(world) || isNew || events.length > 0;
   for (const event of events) applyEvent(world, cluster, event);
   world.updateQuorum();
-  return playUntilIdle(world, cluster, before, isOutdated ? world.schedule() : cluster);
+  return predictFrom(world, cluster, before, isOutdated ? world.schedule() : cluster);
 }
 
 interface Variant {
@@ -140,7 +115,7 @@ export function predict(
   world.updateQuorum();
   world.isFencingPending = isFencingPending;
   const dead = [...world.facts.off.keys()].filter((name) => !world.facts.isolated.includes(name));
-  const prediction = playUntilIdle(world, cluster, from.placement, like?.transitions[0]?.cluster ?? world.schedule());
+  const prediction = predictFrom(world, cluster, from.placement, like?.transitions[0]?.cluster ?? world.schedule());
   const fencesLiveNode = prediction.transitions.some(({ fencings }) =>
     fencings.some(({ target }) => !dead.includes(target)),
   );
@@ -150,37 +125,18 @@ export function predict(
   return { ...prediction, twice: [...prediction.twice, ...early.filter(({ resource }) => !world.twice.has(resource))] };
 }
 
-export function transitionLimit(world: World, first: Cluster): number {
-  // Allow for aborted transitions: each fault can cause one, as can each start or stop of an `attribute` resource or
-  // promotable instance.
-  const aborts =
-    primitivesOf(first).filter((each) => each.agent.type === 'attribute' || cloneOf(each)?.promotable).length +
-    world.facts.faults.length;
-  return MAX_TRANSITIONS + world.nodes.length + (world.agents ? 4 : 2) * aborts;
-}
-
-function playUntilIdle(world: World, origin: Cluster, before: Placement, first: Cluster): Prediction {
-  const transitions: PlayedTransition[] = [];
-  const limit = transitionLimit(world, first);
-  for (let cluster = first; ; cluster = world.schedule()) {
-    for (const last of transitions.slice(-1)) recordDoubleRuns(world, cluster, last);
-    if (transitions.length > limit) {
-      return predictionOf(world, cluster, {
-        before,
-        transitions,
-        stalled: `the cluster does not become idle: it repeats the ${repeatedAction(transitions)}`,
-      });
-    }
-    const reason = whyIdle(transitions, cluster, hasNeverRun(origin.cib) || world.facts.strays.length > 0);
-    const played = reason === undefined ? play(world, origin, cluster) : undefined;
-    if (played && (played.operations.length > 0 || played.changesNodes)) transitions.push(played);
-    else if (world.callHeldNodes())
-      transitions.push({ cluster, operations: [], performed: [], fencings: [], changesNodes: true, callsHeld: true });
-    else {
-      if (reason !== undefined) world.assumptions.add(reason);
-      return predictionOf(world, cluster, { before, transitions, stalled: played && stallText(cluster) });
-    }
-  }
+function predictFrom(world: World, origin: Cluster, before: Placement, first: Cluster): Prediction {
+  const { played, ending, result } = playUntilIdle(first, {
+    world,
+    origin,
+    playsRechecks: true,
+    onRescheduled: (transition, next) => recordDoubleRuns(world, next, transition),
+  });
+  const cluster = result();
+  const stall = ending === 'stalled' ? stallText(cluster) : undefined;
+  const stalled =
+    ending === 'endless' ? `the cluster does not become idle: it repeats the ${repeatedAction(played)}` : stall;
+  return predictionOf(world, cluster, { before, transitions: played, stalled });
 }
 
 /** Describes a stalled transition. Blocked monitors of resources that do not start are harmless, and are ignored. */

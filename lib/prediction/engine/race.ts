@@ -1,5 +1,5 @@
 /** Which side of a split can be the first to fence the others. */
-import type { PlayedTransition } from './play.js';
+import type { PlayedTransition } from '../../player/play.js';
 
 interface Contender {
   readonly side: { readonly members: readonly string[] };

@@ -19,7 +19,7 @@ import { Role } from '../../../cib/cluster/model/role.js';
 import { type Part, readsResourceState } from '../../../cib/cluster/parts.js';
 import { INFINITY_SCORE, parseScore } from '../../../cib/number/score.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Assignment } from './loads.js';
+import type { Assignment } from '../../player/loads.js';
 
 /**
  * `safe`: whichever node is lost and fenced, the same services run afterwards. `indifferent`: some may not, but

@@ -2,12 +2,12 @@
  * Network splits. Each side is predicted as a cluster that has lost the other nodes. The sides affect each other by
  * fencing, by the quorum device's vote and on remote nodes, so there can be several results.
  */
-import type { ClusterEvent } from './events.js';
+import type { ClusterEvent } from '../../player/events.js';
+import type { QuorumState } from '../../player/quorum.js';
+import { machineOf } from '../../player/world.js';
+import { doubleRunsIn, unionOf } from './double-runs.js';
 import { type Prediction, predict } from './predict.js';
-import type { QuorumState } from './quorum.js';
 import { firstToFence } from './race.js';
-import { doubleRunsIn, unionOf } from './strays.js';
-import { machineOf } from './world.js';
 
 /** One possible state of a cluster. */
 export interface Situation {

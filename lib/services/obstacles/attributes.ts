@@ -83,7 +83,7 @@ export const RULE = row(
   { kind: 'attribute', end: (at) => supply(at.location, at) },
 );
 
-export const PROMOTION_SCORES: Excuse = { text: 'no agent has set a score', apply: (copy) => copy.score(() => true) };
+export const PROMOTION_SCORES: Excuse = { text: 'no agent has set a score', apply: (copy) => copy.score() };
 
 /** All that agents can change by setting node attributes: a rule on one neither bans a node nor is needed to allow it. */
 export const AGENTS: Excuse = {

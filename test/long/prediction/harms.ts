@@ -1,8 +1,8 @@
 /** The outages, restarts, fencing and double runs of one event, as predicted and as a lab's stand-ins recorded them. */
 import { bundleOf, primitivesOf } from '../../../cib/cluster/model/relations.js';
 import { configuredIdOf, servesClients } from '../../../cib/cluster/placement/services.js';
+import { doubleRunsIn } from '../../../lib/prediction/engine/double-runs.js';
 import type { Prediction } from '../../../lib/prediction/engine/predict.js';
-import { doubleRunsIn } from '../../../lib/prediction/engine/strays.js';
 import type { Facts } from '../../../lib/scenarios/observed/facts.js';
 import { restarts } from '../../../lib/scenarios/restarts.js';
 

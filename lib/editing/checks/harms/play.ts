@@ -4,8 +4,7 @@ import type { Cluster } from '../../../../cib/cluster/model/cluster.js';
 import { FENCING_TASK } from '../../../../cib/cluster/model/graph.js';
 import { unpack } from '../../../../cib/cluster/unpack.js';
 import type { Element } from '../../../../cib/xml/element.js';
-import { USUAL_AGENTS } from '../../../prediction/engine/agent-model.js';
-import { reactionTo, type Step } from '../../../prediction/engine/change.js';
+import { playUntilIdle, type Step } from '../../../player/player.js';
 import { schedule } from '../../../scheduler/schedule.js';
 import { withStatus } from '../../impact/edits.js';
 
@@ -21,7 +20,7 @@ export interface Play {
 export function play(cib: Element, now: number, isSingle: boolean): Play {
   const run = { now, noCounts: true };
   const first = schedule(cib, run);
-  const { transitions, status } = reactionTo(first, { agents: USUAL_AGENTS, isSingle });
+  const { transitions, status } = playUntilIdle(first, { isSingle });
   const fencings = new Map<string, string | undefined>();
   for (const change of [first, ...transitions.map(({ cluster }) => cluster)].flatMap(({ changes }) => changes))
     if (change.kind === 'node' && FENCING_TASK.test(change.task)) fencings.set(change.node ?? '', change.reason);

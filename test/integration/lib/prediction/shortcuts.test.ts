@@ -6,12 +6,12 @@ import { cloneOf, primitivesOf } from '../../../../cib/cluster/model/relations.j
 import type { Resource } from '../../../../cib/cluster/model/resource.js';
 import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
+import { EXTREME_AGENTS, FEWEST_ABORTS, USUAL_AGENTS } from '../../../../lib/player/agent-model.js';
+import type { ClusterEvent } from '../../../../lib/player/events.js';
+import { scheduleWithLoads } from '../../../../lib/player/loads.js';
+import { playUntilIdle, type Reaction } from '../../../../lib/player/player.js';
 import { audit, type Consequence, onlineNodes } from '../../../../lib/prediction/audit.js';
-import { EXTREME_AGENTS, FEWEST_ABORTS, USUAL_AGENTS } from '../../../../lib/prediction/engine/agent-model.js';
-import { type Reaction, reactionTo } from '../../../../lib/prediction/engine/change.js';
 import { effectsOf } from '../../../../lib/prediction/engine/effects.js';
-import type { ClusterEvent } from '../../../../lib/prediction/engine/events.js';
-import { scheduleWithLoads } from '../../../../lib/prediction/engine/loads.js';
 import { isConfinedTo, Shortcuts } from '../../../../lib/prediction/engine/parts.js';
 import { type Prediction, predict } from '../../../../lib/prediction/engine/predict.js';
 import { addedExposures } from '../../../../lib/prediction/exposure.js';
@@ -189,8 +189,8 @@ const CHANGES: readonly (readonly [owner: string, set: string, name: string, val
   ['clone', 'meta_attributes', 'target-role', 'Unpromoted'],
 ];
 
-const stepsOf = ({ transitions, isEndless }: Reaction) => ({
-  isEndless,
+const stepsOf = ({ transitions, ending }: Reaction) => ({
+  ending,
   steps: transitions.map(({ operations }) =>
     operations.map(({ task, primitive, node }) => `${task} ${primitive.id} ${node.name}`).sort(),
   ),
@@ -212,8 +212,8 @@ t.test("a change's later transitions are the same if only its moving parts are s
     const run = { now: start.run.now, safeguards: random.chance(0.5) };
     for (const agents of [USUAL_AGENTS, FEWEST_ABORTS, ...EXTREME_AGENTS]) {
       // Without the recorded loads, there is no shortcut.
-      const whole = reactionTo(schedule(cib, run), { agents });
-      const partial = reactionTo(scheduleWithLoads(cib, run), { agents });
+      const whole = playUntilIdle(schedule(cib, run), { agents });
+      const partial = playUntilIdle(scheduleWithLoads(cib, run), { agents });
       t.strictSame(stepsOf(partial), stepsOf(whole), `SEED=${seed}`, { statements });
       const sizes = partial.transitions.map(({ cluster }) => cluster.resources.length);
       if (new Set(sizes).size > 1) narrowed++;

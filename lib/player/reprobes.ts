@@ -1,7 +1,7 @@
 /** The probe of a resource that has become managed again finds what really runs. */
-import { Exit } from '../../../cib/cluster/history/operation.js';
-import { type Reprobe, reprobesIn, setReprobes, withoutReprobes } from '../../../cib/document/reprobes.js';
-import type { ActionResult } from '../../simulation/execute.js';
+import { Exit } from '../../cib/cluster/history/operation.js';
+import { type Reprobe, reprobesIn, setReprobes, withoutReprobes } from '../../cib/document/reprobes.js';
+import type { ActionResult } from '../simulation/execute.js';
 import { eraseHistory, type Operation, record } from './history.js';
 import { strayProbedBy } from './reconnection.js';
 import { endStray } from './strays.js';

@@ -1,11 +1,10 @@
 /** What the scheduler knows when it begins to assign resources, and how the nodes' load then grows. */
-import type { Cluster, RunOptions } from '../../../cib/cluster/model/cluster.js';
-import { cloneOf, withinAll } from '../../../cib/cluster/model/relations.js';
-import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
-import type { PredictedCib, PredictedCluster, PresentCluster } from '../../../cib/cluster/model/tense.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { schedule } from '../../scheduler/schedule.js';
-import type { Prediction } from './predict.js';
+import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
+import { cloneOf, withinAll } from '../../cib/cluster/model/relations.js';
+import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
+import type { PredictedCib, PredictedCluster, PresentCluster } from '../../cib/cluster/model/tense.js';
+import type { Element } from '../../cib/xml/element.js';
+import { schedule } from '../scheduler/schedule.js';
 
 interface Load {
   /** Resource counts per node: assigned before a top-level resource, and added by assigning it. */
@@ -34,7 +33,7 @@ export function scheduleWithLoads(cib: Element, run: RunOptions): Cluster {
 
 export const recordedAssignment = (cluster: Cluster): Assignment | undefined => recorded.get(cluster);
 
-export const assignmentOf = ({ cluster, cib, run }: Prediction): Assignment =>
+export const assignmentOf = ({ cluster, cib, run }: { cluster: Cluster; cib: Element; run: RunOptions }): Assignment =>
   recorded.get(cluster) ?? record(cib, run);
 
 function record(cib: Element, run: RunOptions): Assignment {

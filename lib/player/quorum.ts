@@ -1,5 +1,5 @@
 /** The state that votequorum keeps from one membership to the next. */
-import { type DeviceAlgorithm, hasQuorum, type QuorumVotes, totalVotes } from '../../corosync/votes.js';
+import { type DeviceAlgorithm, hasQuorum, type QuorumVotes, totalVotes } from '../corosync/votes.js';
 
 export interface QuorumState {
   readonly votes: QuorumVotes;

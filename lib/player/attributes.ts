@@ -1,10 +1,10 @@
 /** Simulates the `ping` and `attribute` agents, which maintain a node attribute. */
 
-import { attributeOf } from '../../../cib/cluster/attribute-agents.js';
-import { parameters } from '../../../cib/cluster/meta.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
-import { primitivesOf } from '../../../cib/cluster/model/relations.js';
+import { attributeOf } from '../../cib/cluster/attribute-agents.js';
+import { parameters } from '../../cib/cluster/meta.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { primitivesOf } from '../../cib/cluster/model/relations.js';
 import type { Operation } from './history.js';
 import type { World } from './world.js';
 

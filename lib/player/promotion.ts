@@ -1,15 +1,15 @@
 /** Simulates how the agents of promotable clones set promotion scores, since the CIB has only the current scores. */
 
-import { switchesAfterCrash, switchoverCaveat } from '../../../cib/cluster/agent-caveats.js';
-import { parameters } from '../../../cib/cluster/meta.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
-import { cloneOf, primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
-import type { Primitive } from '../../../cib/cluster/model/resource.js';
-import { Role } from '../../../cib/cluster/model/role.js';
-import { hostOf } from '../../../cib/cluster/placement/instances.js';
-import { parseScore } from '../../../cib/number/score.js';
-import { groupBy } from '../../../cib/order/lists.js';
+import { switchesAfterCrash, switchoverCaveat } from '../../cib/cluster/agent-caveats.js';
+import { parameters } from '../../cib/cluster/meta.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { cloneOf, primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../cib/cluster/model/resource.js';
+import { Role } from '../../cib/cluster/model/role.js';
+import { hostOf } from '../../cib/cluster/placement/instances.js';
+import { parseScore } from '../../cib/number/score.js';
+import { groupBy } from '../../cib/order/lists.js';
 import { ROLE_TASKS } from './agent-model.js';
 import type { Operation } from './history.js';
 import type { World } from './world.js';

@@ -4,10 +4,10 @@
  * an outage, repeat a failure or loop forever.
  */
 
-import { attributeOf } from '../../../cib/cluster/attribute-agents.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { primitivesOf, printableId } from '../../../cib/cluster/model/relations.js';
-import { configuredIdOf, placementOf, promotedOf, servesClients } from '../../../cib/cluster/placement/services.js';
+import { attributeOf } from '../../cib/cluster/attribute-agents.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesOf, printableId } from '../../cib/cluster/model/relations.js';
+import { configuredIdOf, placementOf, promotedOf, servesClients } from '../../cib/cluster/placement/services.js';
 import { CLEANUP_TASKS } from './agent-model.js';
 import type { PlayedOperation, PlayedTransition } from './play.js';
 

@@ -2,14 +2,14 @@
  * After the first transition of a change, only the parts that it has set in motion are scheduled again. The others count
  * as load. See docs/design/prediction.md.
  */
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { primitivesIn, primitivesOf } from '../../../cib/cluster/model/relations.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
-import type { PredictedCib, PredictedCluster } from '../../../cib/cluster/model/tense.js';
-import { Parts } from '../../../cib/cluster/parts.js';
-import { memoized } from '../../../cib/order/memo.js';
-import { stallOf } from '../../scheduler/graph/stall.js';
-import { schedule } from '../../scheduler/schedule.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { primitivesIn, primitivesOf } from '../../cib/cluster/model/relations.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import type { PredictedCib, PredictedCluster } from '../../cib/cluster/model/tense.js';
+import { Parts } from '../../cib/cluster/parts.js';
+import { memoized } from '../../cib/order/memo.js';
+import { stallOf } from '../scheduler/graph/stall.js';
+import { schedule } from '../scheduler/schedule.js';
 import { isMobile, recordedAssignment, withOmittedLoad } from './loads.js';
 import type { PartialRun } from './world.js';
 

@@ -1,11 +1,20 @@
 /** A new connection erases a remote node's history. Until the probes end, the scheduler does not know what runs there. */
 
-import { Exit } from '../../../cib/cluster/history/operation.js';
-import { primitivesOf } from '../../../cib/cluster/model/relations.js';
-import { type Instance, instancesWithin } from '../../../cib/cluster/placement/instances.js';
+import { Exit } from '../../cib/cluster/history/operation.js';
+import type { Action } from '../../cib/cluster/model/action.js';
+import { bundleOf, primitivesOf } from '../../cib/cluster/model/relations.js';
+import { type Instance, instancesWithin } from '../../cib/cluster/placement/instances.js';
 import { eraseHistory, type Operation, record } from './history.js';
 import { endStray } from './strays.js';
 import { instanceKey, NOT_RESTORED, type World } from './world.js';
+
+/** Whether an action ends the move or restart of a remote or guest node's connection. */
+export const reconnects = ({ task, resource, pseudo }: Action): boolean =>
+  task === 'start' &&
+  !pseudo &&
+  resource?.isRemoteConnection === true &&
+  resource.activeNodes.length > 0 &&
+  !bundleOf(resource);
 
 /**
  * Stopping a connection deletes its node's fail counts and promotion scores. Stopping a guest also kills the unmanaged

@@ -1,8 +1,8 @@
 /** No CIB says how long agents will take, or which promotion scores they will set. A model makes one choice of both. */
-import type { Action } from '../../../cib/cluster/model/action.js';
-import { cloneOf } from '../../../cib/cluster/model/relations.js';
-import { isProbe } from '../../../cib/cluster/operations/key.js';
-import type { ActionTimes } from '../../simulation/execute.js';
+import type { Action } from '../../cib/cluster/model/action.js';
+import { cloneOf } from '../../cib/cluster/model/relations.js';
+import { isProbe } from '../../cib/cluster/operations/key.js';
+import type { ActionTimes } from '../simulation/execute.js';
 
 export interface AgentModel extends ActionTimes {
   /** Otherwise a promotion score follows the role, and a stop deletes it. */

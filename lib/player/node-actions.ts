@@ -1,13 +1,13 @@
 /** Simulates the fencing, unfencing and shutdown of nodes. */
 
-import { UNFENCED } from '../../../cib/cluster/attributes.js';
-import type { Action } from '../../../cib/cluster/model/action.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
-import { isGuest } from '../../../cib/cluster/model/relations.js';
-import { hostOf } from '../../../cib/cluster/placement/instances.js';
-import { int } from '../../../cib/number/int.js';
-import { predictedRaceWait } from '../../fencing/race.js';
-import type { ActionResult } from '../../simulation/execute.js';
+import { UNFENCED } from '../../cib/cluster/attributes.js';
+import type { Action } from '../../cib/cluster/model/action.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { isGuest } from '../../cib/cluster/model/relations.js';
+import { hostOf } from '../../cib/cluster/placement/instances.js';
+import { int } from '../../cib/number/int.js';
+import { predictedRaceWait } from '../fencing/race.js';
+import type { ActionResult } from '../simulation/execute.js';
 import { crash } from './events.js';
 import type { PlayedTransition } from './play.js';
 import { recordStrays } from './strays.js';

@@ -1,18 +1,14 @@
 /** The events of a prediction, and their effects on the status section. */
 
-import { Exit, isFailureEntry } from '../../../cib/cluster/history/operation.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
-import { isGuest, isPrimitive } from '../../../cib/cluster/model/relations.js';
-import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
-import { parseRole, Role } from '../../../cib/cluster/model/role.js';
-import {
-  configuredOperations,
-  isRecurringMonitor,
-  type OperationConfig,
-} from '../../../cib/cluster/operations/config.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import type { Element } from '../../../cib/xml/element.js';
+import { Exit, isFailureEntry } from '../../cib/cluster/history/operation.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import { isGuest, isPrimitive } from '../../cib/cluster/model/relations.js';
+import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
+import { parseRole, Role } from '../../cib/cluster/model/role.js';
+import { configuredOperations, isRecurringMonitor, type OperationConfig } from '../../cib/cluster/operations/config.js';
+import { INFINITY_SCORE } from '../../cib/number/score.js';
+import type { Element } from '../../cib/xml/element.js';
 import { withdrawAttributes } from './attributes.js';
 import { clearFailures, eraseHistory, raiseFailCount, record } from './history.js';
 import { assumeScores } from './promotion.js';

@@ -1,24 +1,24 @@
 /** Records resource history as a controller does, so that the next scheduler run gets realistic input. */
 
-import { withoutInstance } from '../../../cib/cluster/find.js';
-import { hardErrorsIn } from '../../../cib/cluster/history/corrected.js';
-import { entryIds } from '../../../cib/cluster/history/entry.js';
-import { instanceName } from '../../../cib/cluster/history/instance-name.js';
-import { digestTask, keepDigests } from '../../../cib/cluster/history/kept-digests.js';
-import { Exit, expectedExit, intervalOf, isFailureEntry, lastId } from '../../../cib/cluster/history/operation.js';
-import { exitOf } from '../../../cib/cluster/history/record.js';
-import { isEndedMonitor } from '../../../cib/cluster/history/running.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import { historiesIn } from '../../../cib/cluster/model/history.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
-import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
-import { calculateDigests } from '../../../cib/cluster/operations/digest.js';
-import { isPendingEntry } from '../../../cib/cluster/placement/instances.js';
-import { int } from '../../../cib/number/int.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { resourceXml } from '../../scheduler/graph/graph-xml.js';
-import { nextCallId, recordResult } from '../../simulation/result.js';
+import { withoutInstance } from '../../cib/cluster/find.js';
+import { hardErrorsIn } from '../../cib/cluster/history/corrected.js';
+import { entryIds } from '../../cib/cluster/history/entry.js';
+import { instanceName } from '../../cib/cluster/history/instance-name.js';
+import { digestTask, keepDigests } from '../../cib/cluster/history/kept-digests.js';
+import { Exit, expectedExit, intervalOf, isFailureEntry, lastId } from '../../cib/cluster/history/operation.js';
+import { exitOf } from '../../cib/cluster/history/record.js';
+import { isEndedMonitor } from '../../cib/cluster/history/running.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import { historiesIn } from '../../cib/cluster/model/history.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import type { Primitive, Resource } from '../../cib/cluster/model/resource.js';
+import { calculateDigests } from '../../cib/cluster/operations/digest.js';
+import { isPendingEntry } from '../../cib/cluster/placement/instances.js';
+import { int } from '../../cib/number/int.js';
+import { INFINITY_SCORE } from '../../cib/number/score.js';
+import type { Element } from '../../cib/xml/element.js';
+import { resourceXml } from '../scheduler/graph/graph-xml.js';
+import { nextCallId, recordResult } from '../simulation/result.js';
 import { type Fault, transientPairs, type World } from './world.js';
 
 export interface Operation {

@@ -1,19 +1,19 @@
 /** The state of a predicted cluster: its CIB, and the facts that no CIB records. */
 
-import type { RunOptions } from '../../../cib/cluster/model/cluster.js';
-import { ConfigurationCache } from '../../../cib/cluster/model/configuration-cache.js';
-import type { Node } from '../../../cib/cluster/model/node.js';
-import type { Resource } from '../../../cib/cluster/model/resource.js';
-import type { PredictedCib, PredictedCluster } from '../../../cib/cluster/model/tense.js';
-import { isControllerOnline, isMember } from '../../../cib/cluster/node-state.js';
-import type { Instance } from '../../../cib/cluster/placement/instances.js';
-import { DESTINATIONS, type Destination, destinationsXml } from '../../../cib/document/destinations.js';
-import { SNAPSHOT_ELEMENT } from '../../../cib/document/snapshot.js';
-import { Element } from '../../../cib/xml/element.js';
-import { disklessSbdResets, type QuorumVotes } from '../../corosync/votes.js';
-import { schedule } from '../../scheduler/schedule.js';
-import type { ActionTimes } from '../../simulation/execute.js';
-import { SimulatedCluster } from '../../simulation/simulated-cluster.js';
+import type { Cluster, RunOptions } from '../../cib/cluster/model/cluster.js';
+import { ConfigurationCache } from '../../cib/cluster/model/configuration-cache.js';
+import type { Node } from '../../cib/cluster/model/node.js';
+import type { Resource } from '../../cib/cluster/model/resource.js';
+import type { PredictedCib, PredictedCluster } from '../../cib/cluster/model/tense.js';
+import { isControllerOnline, isMember } from '../../cib/cluster/node-state.js';
+import type { Instance } from '../../cib/cluster/placement/instances.js';
+import { DESTINATIONS, type Destination, destinationsXml } from '../../cib/document/destinations.js';
+import { SNAPSHOT_ELEMENT } from '../../cib/document/snapshot.js';
+import { Element } from '../../cib/xml/element.js';
+import { defaultVotes, disklessSbdResets, type QuorumVotes } from '../corosync/votes.js';
+import { schedule } from '../scheduler/schedule.js';
+import type { ActionTimes } from '../simulation/execute.js';
+import { SimulatedCluster } from '../simulation/simulated-cluster.js';
 import type { AgentModel } from './agent-model.js';
 import { scheduleWithLoads } from './loads.js';
 import { nextQuorum, type QuorumState } from './quorum.js';
@@ -114,6 +114,8 @@ export class World {
   readonly fencingProblems = new Map<string, string>();
   /** No fencing completes, as in the first seconds after a split. */
   isFencingPending = false;
+  /** The votes are not known, so a node's loss leaves the quorum as it is. */
+  keepsQuorum = false;
   /** Its idle state will be audited, which needs the nodes' loads. */
   recordsLoads = false;
   /** Serves until it first declines. */
@@ -155,6 +157,11 @@ export class World {
     const part = this.partialRun?.(this.cib, this.run);
     if (!part) this.partialRun = undefined;
     return part ?? (this.recordsLoads ? scheduleWithLoads : schedule)(this.cib, this.run);
+  }
+
+  scheduleWhole(): PredictedCluster {
+    this.partialRun = undefined;
+    return this.schedule();
   }
 
   setConfiguration(configuration: Element): void {
@@ -311,7 +318,7 @@ export class World {
     const { cib, facts, infrastructure, members, controllers } = this;
     const names = members.map(({ name }) => name);
     const before = facts.quorum;
-    facts.quorum = nextQuorum(before, names);
+    facts.quorum = this.keepsQuorum ? before : nextQuorum(before, names);
     const { votes, isQuorate } = facts.quorum;
     if (!infrastructure.votes)
       this.assumptions.add(`each node has one vote${votes.twoNode ? ', and two_node is set' : ''}`);
@@ -329,6 +336,25 @@ export class World {
     }
     this.updateQuorum();
   }
+}
+
+export function worldOf(cluster: Cluster, infrastructure: Infrastructure, agents?: AgentModel): World {
+  const { cib, safeguards, configurationCache, nodes } = cluster;
+  const members = nodes.filter(({ kind }) => kind === 'cluster');
+  const votes = infrastructure.votes ?? defaultVotes(members.map(({ name }) => name));
+  const quorum = { votes, isQuorate: cluster.quorate, isDeviceDown: false, deviceVote: 'granted' as const };
+  const facts = {
+    faults: [],
+    off: new Map(),
+    crashed: new Set<string>(),
+    strays: [],
+    isolated: [],
+    held: [],
+    connectivity: new Map(),
+    quorum,
+  };
+  const run = { now: cluster.run.now, safeguards, configurationCache, noCounts: true };
+  return new World({ cib, run, infrastructure, facts, assumptions: [] }, nodes, agents);
 }
 
 /** The node whose power a node depends on. */

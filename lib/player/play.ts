@@ -1,24 +1,24 @@
 /**
  * Executes one transition as the DC, the fencer and the executors would. This is separate from `crm_simulate`
- * (../../simulation/transition.ts), which must match Pacemaker's output: there, all fencing succeeds, and
+ * (../simulation/transition.ts), which must match Pacemaker's output: there, all fencing succeeds, and
  * cancellations and cleanups have no effect.
  */
 
-import { Exit, intervalOf, isFailureEntry } from '../../../cib/cluster/history/operation.js';
-import { type Action, changesRole } from '../../../cib/cluster/model/action.js';
-import type { Cluster } from '../../../cib/cluster/model/cluster.js';
-import type { Synapse } from '../../../cib/cluster/model/graph.js';
-import { isPrimitive, primitivesOf } from '../../../cib/cluster/model/relations.js';
-import type { Primitive } from '../../../cib/cluster/model/resource.js';
-import { hostOf } from '../../../cib/cluster/placement/instances.js';
-import { servesClients } from '../../../cib/cluster/placement/services.js';
-import { setReprobes } from '../../../cib/document/reprobes.js';
-import { int } from '../../../cib/number/int.js';
-import { INFINITY_SCORE } from '../../../cib/number/score.js';
-import type { Element } from '../../../cib/xml/element.js';
-import { reprobeOf } from '../../scheduler/actions/reprobes.js';
-import { eventKind } from '../../scheduler/graph/graph-xml.js';
-import { type ActionResult, execute, executeTimed } from '../../simulation/execute.js';
+import { Exit, intervalOf, isFailureEntry } from '../../cib/cluster/history/operation.js';
+import { type Action, changesRole } from '../../cib/cluster/model/action.js';
+import type { Cluster } from '../../cib/cluster/model/cluster.js';
+import type { Synapse } from '../../cib/cluster/model/graph.js';
+import { isPrimitive, primitivesOf } from '../../cib/cluster/model/relations.js';
+import type { Primitive } from '../../cib/cluster/model/resource.js';
+import { hostOf } from '../../cib/cluster/placement/instances.js';
+import { servesClients } from '../../cib/cluster/placement/services.js';
+import { setReprobes } from '../../cib/document/reprobes.js';
+import { int } from '../../cib/number/int.js';
+import { INFINITY_SCORE } from '../../cib/number/score.js';
+import type { Element } from '../../cib/xml/element.js';
+import { reprobeOf } from '../scheduler/actions/reprobes.js';
+import { eventKind } from '../scheduler/graph/graph-xml.js';
+import { type ActionResult, execute, executeTimed } from '../simulation/execute.js';
 import { CLEANUP_TASKS } from './agent-model.js';
 import { updateAttribute } from './attributes.js';
 import {
@@ -33,7 +33,7 @@ import {
 import { isAborted } from './idle.js';
 import { isImpossibleFencing, performOnNode } from './node-actions.js';
 import { updateScores } from './promotion.js';
-import { disconnect, eraseRemoteHistory, probeFinds } from './reconnection.js';
+import { disconnect, eraseRemoteHistory, probeFinds, reconnects } from './reconnection.js';
 import { endReprobes, playReprobe } from './reprobes.js';
 import { endStray, keepActive } from './strays.js';
 import { type Fault, instanceKey, type World } from './world.js';
@@ -62,15 +62,19 @@ export interface PlayedTransition {
   readonly fencings: { readonly target: string; readonly min: number; readonly max: number }[];
 }
 
-/**
- * @param origin the cluster before the events
- * @param abortsAfter whether an outside event aborts the transition when an action ends
- */
+interface Aborts {
+  /** Whether an outside event aborts the transition when an action ends. */
+  abortsAfter?(action: Action): boolean;
+  /** Nothing aborts it. */
+  readonly isWhole?: boolean;
+}
+
+/** @param origin the cluster before the events */
 export function play(
   world: World,
   origin: Cluster,
   cluster: Cluster,
-  abortsAfter?: (action: Action) => boolean,
+  { abortsAfter, isWhole = false }: Aborts = {},
 ): PlayedTransition {
   const played: PlayedTransition = { cluster, operations: [], performed: [], changesNodes: false, fencings: [] };
   if (world.controllers.length === 0) return played;
@@ -79,13 +83,14 @@ export function play(
   const synapses = all.filter(({ action }) => !isImpossibleFencing(world, action));
   if (cluster.graph?.reprobes) setReprobes(world.cib.child('status'), cluster.graph.reprobes);
   let unwritten = cluster.graph?.destinations;
+  const resultOf = deferringAborts(world.agents ? all.map(({ action }) => action).filter(reconnects) : [], played);
   const run = ({ action }: Synapse): ActionResult => {
     if (unwritten && !action.pseudo && changesRole(action.task)) {
       world.setDestinations(unwritten);
       unwritten = undefined;
     }
     const result = perform(world, origin, action, played);
-    return abortsAfter?.(action) ? 'failed' : result;
+    return isWhole ? 'done' : resultOf(action, abortsAfter?.(action) ? 'failed' : result);
   };
   if (world.times) executeTimed({ synapses }, run, world.times);
   else execute({ synapses }, run, true);
@@ -100,6 +105,21 @@ export function play(
   if (destinations && played.performed.length === all.length && !isAborted(played))
     world.setDestinations(destinations.filter(({ waits }) => waits));
   return played;
+}
+
+/**
+ * While a connection is down, the status does not tell its move from the loss of the node and its running resources. So
+ * an abort waits until the connections are back, unless an operation has failed.
+ */
+function deferringAborts(reconnections: readonly Action[], { operations }: PlayedTransition) {
+  const pending = new Set(reconnections);
+  let isAbortDue = false;
+  return (action: Action, result: ActionResult): ActionResult => {
+    const wasLast = pending.delete(action) && pending.size === 0;
+    if (pending.size === 0 || operations.at(-1)?.fault) return wasLast && isAbortDue ? 'failed' : result;
+    isAbortDue ||= result === 'failed';
+    return 'done';
+  };
 }
 
 /**
@@ -207,6 +227,8 @@ function fail(world: World, attempted: Operation, fault: Fault): void {
   );
 }
 
+const isMigration = (entry: Element): boolean => entry.get('operation')?.startsWith('migrate_') === true;
+
 function succeed(world: World, operation: Operation, expected: number): void {
   const { primitive, node, task, intervalMs } = operation;
   const isSameRecurring = (entry: Element): boolean =>
@@ -238,8 +260,9 @@ function succeed(world: World, operation: Operation, expected: number): void {
       handleStart(world, operation);
       break;
     case 'stop':
-      // A stop supersedes all earlier results except a failure, which counts until it is cleaned up.
-      eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry));
+      // A stop supersedes all earlier results except a failure, which counts until it is cleaned up, and one half of a
+      // migration, without which the other would look unfinished.
+      eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry) && !isMigration(entry));
       record(world, operation, expected, expected);
       handleStop(world, operation);
       break;
