@@ -21,7 +21,7 @@ interface Documented {
 
 export const DOCUMENTED: readonly Documented[] = [
   {
-    quote: 'a change takes effect but its command exits with status 1',
+    quote: 'a change takes effect but its command fails',
     explains: ({ hasFullDisk, ours }) => hasFullDisk && /too few nodes could write it/.test(ours.error?.message ?? ''),
   },
   {
