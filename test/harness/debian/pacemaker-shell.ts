@@ -32,7 +32,11 @@ const CURL = `curl -s -b /run/jar -c /run/jar -H 'Origin: ${WEB}' -H 'Content-Ty
 const STAGES: Record<string, Stage> = {
   async 'Pacemaker runs a resource'(t, hosts) {
     await installAndStart(t, hosts);
-    await hosts.run('node1', 'mcrm configure', 'property stonith-enabled=false\nprimitive app ocf:pacemaker:Dummy\n');
+    await hosts.run(
+      'node1',
+      'mcrm -w configure',
+      'property stonith-enabled=false\nprimitive app ocf:pacemaker:Dummy\n',
+    );
   },
   async 'the examples of shell.md work at the prompt, which follows the cluster like watch'(t, hosts) {
     const examples = examplesOf('docs/shell.md').map(({ command }) => adapted(command));
