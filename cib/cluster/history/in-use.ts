@@ -14,9 +14,9 @@ export const recordedUse = ({ cluster, id }: Resource, { name }: Node): InUse | 
 const stopsBefore = ({ cluster, id }: Resource, base: Resource): boolean =>
   reprobeRecordOf(cluster).order.get(withoutInstance(id))?.includes(withoutInstance(base.id)) === true;
 
-/** The unmanaged resources during whose use a stop of this one has failed on a node, so that it is blocked. */
+/** The resources during whose use a stop of this one has failed on a node, so that it is blocked. */
 export function usersOf(resource: Resource, node: Node): Resource[] {
-  const uses = (each: Resource): boolean => !each.managed && stopsBefore(each, resource);
+  const uses = (each: Resource): boolean => (!each.managed || resource.removed) && stopsBefore(each, resource);
   return resource.blocked && resource.failed && recordedUse(resource, node) ? node.running.filter(uses) : [];
 }
 

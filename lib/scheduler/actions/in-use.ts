@@ -18,21 +18,21 @@ import { findActions } from './find.js';
 const idOf = ({ id }: Resource): string => withoutInstance(id);
 const isManaged = ({ isConfiguredManaged, maintenance }: Resource): boolean => isConfiguredManaged && !maintenance;
 
-const willStop = (resource: Resource, node: Node): boolean =>
-  findActions(resource, 'stop').some((stop) => stop.node === node && !stop.optional && resource.managed);
+const isPlanned = (resource: Resource, task: string, node: Node): boolean =>
+  resource.managed && findActions(resource, task).some((action) => action.node === node && !action.optional);
 
-/** The ids of the resources that should stop after one that stays on this node. */
-const usedOn = (node: Node, order: ReprobeRecord['order']): Set<string> =>
-  new Set(
-    node.running.flatMap((each) => (order.has(idOf(each)) && !willStop(each, node) && order.get(idOf(each))) || []),
-  );
+/** It stays on the node, or starts there, without a stop that could come first. */
+const keepsNode = (resource: Resource, node: Node): boolean =>
+  resource.activeNodes.includes(node) ? !isPlanned(resource, 'stop', node) : isPlanned(resource, 'start', node);
 
 const failedStopOf = (resource: Resource, node: Node): Element | undefined =>
   operationsOn(resource, node).find((each) => isFailureEntry(each) && each.get('operation') === 'stop');
 
-/** A failed stop that no longer blocks the resource is repeated, and only once. */
-const canBeInUse = (resource: Resource, node: Node): boolean =>
-  isManaged(resource) && resource.activeNodes.includes(node) && (resource.blocked || !failedStopOf(resource, node));
+function canBeInUse(resource: Resource, node: Node): boolean {
+  // A stop that this transition repeats has to get its call id first, or it would be repeated for ever.
+  const needsCallId = !resource.blocked && failedStopOf(resource, node) && !recordedUse(resource, node)?.failedCall;
+  return isManaged(resource) && resource.activeNodes.includes(node) && !needsCallId;
+}
 
 /** The entry of a resource that is no longer in use. It stays for a stop that is running, or that has failed. */
 function afterUse(resource: Resource, node: Node): InUse | undefined {
@@ -54,9 +54,11 @@ export function decideUses(cluster: Cluster, order: ReprobeRecord['order']): InU
   const primitives = primitivesOf(cluster);
   // Another site may start what has lost its ticket, and a block would keep a node from shutting down.
   const lacksTicket = primitives.some((each) => each.activeNodes.length > 0 && missingTickets(each).length > 0);
+  const dependants = primitives.filter((each) => order.has(idOf(each)));
   const uses = new Map<string, InUse>();
   for (const node of cluster.nodes.filter(({ online, unclean }) => online && !unclean)) {
-    const used = lacksTicket || node.shutdown ? new Set() : usedOn(node, order);
+    const users = lacksTicket || node.shutdown ? [] : dependants.filter((each) => keepsNode(each, node));
+    const used = new Set(users.flatMap((each) => order.get(idOf(each)) ?? []));
     for (const primitive of primitives) {
       const resource = idOf(primitive);
       if (!used.has(resource) && !recorded.has(resource)) continue;

@@ -25,8 +25,11 @@ export function decideStopOrder(cluster: Cluster): Map<string, string[]> {
     active.filter((each) => each.removed || each.maintenance || !each.isConfiguredManaged).map(idOf),
   );
   const order = new Map<string, Set<string>>();
+  const deleted = new Set(active.filter(({ removed }) => removed).map(idOf));
   const add = (first: string, then: string): void => {
-    if (first !== then && running.has(first) && running.has(then) && (loose.has(first) || loose.has(then)))
+    const isActivePair = running.has(first) && running.has(then) && (loose.has(first) || loose.has(then));
+    // No constraint would bring the pair back after a refresh or restart of the first.
+    if (first !== then && (isActivePair || deleted.has(then)))
       order.set(first, (order.get(first) ?? new Set<string>()).add(then));
   };
   if (loose.size === 0) return new Map();

@@ -41,7 +41,7 @@ function blockedText(primitive: Primitive): string {
   if (frozen) return `${id} is frozen, as ticket ${frozen.ticket.id} was lost`;
   const users = activeNodes.flatMap((node) => usersOf(primitive, node)).map(idOf);
   if (users.length > 0)
-    return `${id} is blocked: its stop has failed while the unmanaged ${users.join(', ')} may use it, and is repeated once that is managed`;
+    return `${id} is blocked: its stop has failed while ${users.join(', ')} may use it, and is repeated once that ${primitive.removed ? 'has stopped' : 'is managed again'}`;
   const failure = blockingFailureText(primitive);
   const entries = activeNodes.flatMap((node) => operationsOn(primitive, node));
   const isBlind = entries.some((entry) => mayBeActive(entry) && isProbeEntry(entry));

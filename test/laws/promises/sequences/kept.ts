@@ -93,6 +93,18 @@ export const FIXED: Readonly<Record<string, Sequence>> = {
     [unmanage(), { kind: 'rename', target: 'db' }],
     HELD_BY_APP,
   ),
+  'a refresh after such a rename': sequence(
+    [unmanage(), { kind: 'rename', target: 'db' }, { kind: 'refresh', target: 'app' }],
+    HELD_BY_APP,
+  ),
+  'a refresh of the unmanaged dependant of a blocked resource': sequence(
+    [unmanageApp, CHANGE_DB, { kind: 'refresh', target: 'app' }],
+    HELD_BY_APP,
+  ),
+  'a deletion in maintenance mode, under a dependant': sequence(
+    [unmanage(), { kind: 'delete', target: 'db', route: 'tool' }],
+    { ...HELD_BY_APP, link: 'group' },
+  ),
   'a move by hand that probes deny, from a node that lacks the program': sequence(
     [unmanage(), { kind: 'program removed', ...ON_NODE1 }, { kind: 'move by hand', target: 'app', node: 'node2' }],
     { link: 'constraints', db: { deniesProbes: true } },

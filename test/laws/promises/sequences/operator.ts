@@ -206,6 +206,8 @@ export class Operator {
     for (const target of NAMES)
       if (stateOf(cib, target) === INVALID) await this.run({ kind: 'parameter', target, value: 'corrected' });
     await this.hosts.settle();
+    // A deleted resource that could not stop waits for the stop of its former dependant.
+    if (this.services.failed.has('db') && !primitiveIn(cib, 'db')) await this.run({ kind: 'restart', target: 'app' });
     for (const target of [...this.services.failed]) await this.run({ kind: 'cleanup', target });
   }
 }
