@@ -97,7 +97,7 @@ export function assignBest(primitive: Primitive, preferred: Node | undefined, st
   if (destination && chosen?.node !== active)
     chosen = choose(destination, primitive.stickiness > 0 ? (preferred ?? destination) : wanted);
   if (chosen && halfwayTo(primitive)) keptOnTarget.add(primitive);
-  else if (chosen && chosen.node !== destination) chosen = preferReadyBases(primitive, chosen);
+  else if (chosen && chosen.node !== destination) chosen = preferReadyBases(primitive, chosen, destination);
   assign(primitive, chosen, false, stopIfFail);
 }
 

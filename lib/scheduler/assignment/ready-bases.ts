@@ -1,4 +1,4 @@
-/** Among equal nodes, a resource that has to start prefers one on which the clones that it needs are running. */
+/** A resource that has to start prefers a node on which the clones that it needs are running. */
 import type { Candidate, Node } from '../../../cib/cluster/model/node.js';
 import { isClone, outermost, primitivesIn, within } from '../../../cib/cluster/model/relations.js';
 import type { Primitive, Resource } from '../../../cib/cluster/model/resource.js';
@@ -25,18 +25,24 @@ function isReadyOn(base: Resource, node: Node): boolean {
 }
 
 /**
- * Applies to a failover, and to a start that would wait for a running action.
- * @returns a candidate with the same score, or else the chosen one
+ * Applies to a failover, and to a start that would wait for a running action. A lower score is enough for the ready
+ * node only while a base is starting on the chosen one. The end of that start brings the next calculation.
+ * @returns a ready candidate, or else the chosen one
  */
-export function preferReadyBases(primitive: Primitive, chosen: Candidate): Candidate {
+export function preferReadyBases(primitive: Primitive, chosen: Candidate, destination: Node | undefined): Candidate {
   const { cluster, candidates, activeNodes, failed } = primitive;
   if (!cluster.safeguards || activeNodes.includes(chosen.node) || isClone(outermost(primitive))) return chosen;
   const isFailover = failed || activeNodes.some(({ unclean }) => unclean);
-  if (!isFailover && !cluster.inFlight.some(({ task, node }) => task === 'start' && node === chosen.node))
-    return chosen;
+  const starts = cluster.inFlight.filter(({ task, node }) => task === 'start' && node === chosen.node);
+  if (!isFailover && starts.length === 0) return chosen;
   const bases = basesOf(primitive);
   const isReady = (node: Node): boolean => bases.every((base) => isReadyOn(base, node));
   if (isReady(chosen.node)) return chosen;
-  const ready = bestCandidate(cluster, candidates, undefined, (node) => isUp(node) && isReady(node));
-  return ready?.score === chosen.score ? ready : chosen;
+  const current = destination ?? (isFailover ? undefined : activeNodes[0]);
+  const ready = bestCandidate(cluster, candidates, current, (node) => isUp(node) && isReady(node));
+  if (!ready || ready.score === chosen.score) return ready ?? chosen;
+  // Later transitions keep the node of the failover, so that its dependants start too.
+  const mayYield = (isFailover || ready.node === current) && chosen.score < INFINITY_SCORE;
+  const waits = starts.some(({ resource }) => resource && bases.includes(outermost(resource)));
+  return mayYield && waits && ready.score >= 0 ? ready : chosen;
 }

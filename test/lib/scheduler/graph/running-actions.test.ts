@@ -350,7 +350,30 @@ t.test('a failover prefers a node whose base clone is ready', async (t) => {
     t.same(startsOf(constraints, 'n2', 'n3'), ['start db n3']);
     t.same(startsOf(constraints, 'n3', 'n2'), ['start db n2']);
   }
-  t.same(startsOf(based + prefer('db', 'n2'), 'n2', 'n3'), [], 'a higher score wins');
+  t.same(startsOf(based + prefer('db', 'n2'), 'n2', 'n3'), [], 'for a first start, a higher score wins');
+});
+
+t.test('a failover does not wait for the base clone on a preferred node', async (t) => {
+  const resources = clone('base', { interleave: 'true' }) + dummy('db');
+  const based = colocation('db', 'base-c') + order('base-c', 'db') + prefer('db', 'n1', '-INFINITY');
+  const states = { 'base n1': 'started', 'base n2': 'starting', 'base n3': 'started' };
+  const startsOf = (more: string, db: string, status = ''): string[] =>
+    begins({ resources, constraints: based + more, status }, { ...states, 'db n1': db }).filter((each) =>
+      /^start db/.test(each),
+    );
+  const small = prefer('db', 'n2', 10);
+  const underway = `<destinations><destination resource="db" node="n3" until="${SECONDS + 60}"/></destinations>`;
+  t.same(startsOf(small, 'failed'), ['start db n3']);
+  t.same(startsOf(small, 'stopped', underway), ['start db n3'], 'nor does the next transition');
+  t.same(startsOf(small + prefer('db', 'n3', -1), 'failed'), [], 'the ready node must be allowed');
+  t.same(startsOf(prefer('db', 'n2', 'INFINITY'), 'failed'), [], 'an infinite score decides');
+  const arrived = begins({ resources, constraints: based + small }, { ...states, 'db n3': 'started' });
+  t.same(arrived, [], 'it stays until the preferred node is ready');
+  const grouped = {
+    resources: clone('base', { interleave: 'true' }) + group('db', ['ip', 'app']),
+    constraints: based + small,
+  };
+  t.same(begins(grouped, { ...states, 'ip n3': 'started' }), ['start app n3'], 'so the rest of its group starts');
 });
 
 t.test('a machine is stopped if its migration waits, and its stop must not', async (t) => {
