@@ -31,7 +31,8 @@ export const cibsecret = command({
   usage: '<subcommand> [options]',
   description: `Stores sensitive resource parameters outside the CIB, which has only a reference. The cluster
 replicates them like its configuration, in unencrypted files that only root and hacluster can read.
-An agent gets a new value with its next action; no resource is restarted.
+Adding or removing a reference restarts a running resource. A new value of a secret does not: the
+agent gets it with its next action.
 
 Sub-commands:
 

@@ -1,5 +1,6 @@
 import { withoutInstance } from '../../../cib/cluster/find.js';
 import { DIGEST_TASKS } from '../../../cib/cluster/history/kept-digests.js';
+import { SECRET } from '../../../cib/options/secrets.js';
 import { firstOf, groupBy } from '../../../cib/order/lists.js';
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { type ResourceView, sectionIn, settingsOf } from '../../../cib/view/view.js';
@@ -24,8 +25,13 @@ const startParameters = ({ operations }: ResourceView): string =>
     .map(({ name, value }) => `${name}=${value}`)
     .join();
 
+/** The scheduler sees only the placeholder, so it takes a value that moves into or out of a secret for a new one. */
+const secretParameters = ({ parameters }: ResourceView): string =>
+  parameters.all.flatMap(({ name, value }) => (value === SECRET ? name : [])).join();
+
 const isHarmless = ({ effects, affected }: ReturnType<typeof sideEffects>): boolean =>
-  effects.length === 0 && affected.every(([old, now]) => startParameters(old) === startParameters(now));
+  effects.length === 0 &&
+  affected.every(([old, now]) => [startParameters, secretParameters].every((of) => of(old) === of(now)));
 
 /** An XPath that tests only the names and attributes of an element and its ancestors. */
 const LOCAL_XPATH = /^(?:\/\/?[\w*-]+(?:\[@[\w-]+(?:='[^']*'|="[^"]*")?\])*)+$/;

@@ -89,7 +89,7 @@ async function run(request: Request, session: Session): Promise<CommandResult<At
 export const SECRET = command({
   name: 'secret',
   summary: 'Manage secret parameters, which are stored outside the CIB',
-  help: 'The cluster replicates a secret outside the CIB, which has only a placeholder. On a terminal, `set` without a value asks for it and does not show it. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies that it is stored. A new value restarts nothing: the agent gets it with its next action.',
+  help: 'The cluster replicates a secret outside the CIB, which has only a placeholder. On a terminal, `set` without a value asks for it and does not show it. `stash` turns a parameter into a secret, `unstash` moves it back to the CIB, and `check` verifies that it is stored. Adding or removing a placeholder restarts a running resource. A new value of a secret restarts nothing: the agent gets it with its next action.',
   examples: ['secret fence1 set passwd s3cret', 'secret fence1 stash passwd'],
   skill: 'administrator',
   effect: (request) => (isQuery(request) ? 'inspects' : 'operates'),

@@ -10,6 +10,9 @@ const EMPTY = `<cib validate-with="pacemaker-3.9" epoch="1" admin_epoch="0" num_
   <status><node_state id="1" uname="n1" ${UP}/><node_state id="2" uname="n2" ${UP}/></status></cib>`;
 const COMMON = 'property stonith-enabled=false; primitive a ocf:x:y; primitive b ocf:x:y; primitive c ocf:x:y';
 const SHARED = 'primitive p ocf:x:y params $id=s password=MadeUp1; primitive q ocf:x:y params $id-ref=s';
+const PLAIN = 'primitive p ocf:x:y params password=MadeUp1';
+/** What `secret stash` does to the CIB. */
+const STASH = 'crm --force resource param p set password lrm://';
 const TEMPLATE = 'rsc_template t ocf:x:y params x=1 op monitor interval=10; primitive p @t';
 const DENIAL = `role r write cib deny xpath:"//primitive[starts-with(@id,'a')]"`;
 
@@ -19,6 +22,9 @@ const CASES: readonly (readonly [given: string, line: string, ...warnings: strin
   ['primitive p ocf:x:y op start timeout=9 op monitor interval=10', 'crm resource trace p'],
   ['primitive p ocf:x:y meta target-role=Stopped', 'crm resource trace p'],
   ['primitive p ocf:x:y op monitor interval=10', 'crm resource trace p monitor'],
+  [`${PLAIN}; order o p b`, STASH, 'this change restarts b, p'],
+  [PLAIN, 'crm resource param p set password MadeUp2'],
+  [`${PLAIN} meta target-role=Stopped`, STASH],
   ['group g a b', 'crm resource stop g'],
   ['', 'pcs node standby --all'],
   ['tag t a b', 'pcs resource unmanage t'],
