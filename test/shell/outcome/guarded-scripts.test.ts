@@ -12,6 +12,7 @@ const CASES: readonly (readonly [option: string, lines: string, refusal?: RegExp
   ['--no-interrupt', 'resource stop web', /would interrupt web \(line 2\); nothing was changed/],
   ['--no-interrupt', 'configure; set db.params.fake 1', /would interrupt db, web \(the end of the script\)/],
   ['--no-interrupt', 'configure save FILE; resource stop web', /would interrupt web \(line 3\)/],
+  ['--no-interrupt', 'options pager cat; resource stop web', /would interrupt web \(line 3\); nothing was changed/],
   ['--no-interrupt', 'cluster stop', /line 2: --no-interrupt cannot cover/],
   ['--no-interrupt', 'cib new s; node; fence n2', /line 4: --no-interrupt cannot cover/],
   ['--no-interrupt', 'resource meta web set priority 2'],
