@@ -35,6 +35,8 @@ export interface Conflict extends Versions<ConflictValue> {
   readonly path: string;
   /** The id of the element, or of its nearest ancestor that has one. */
   readonly id: string | undefined;
+  /** The id of their version of the element. It differs if both sides have created that element. */
+  readonly theirId?: string | undefined;
   /** The enclosing object, or else section, in each version. */
   readonly owners: Versions<Element | undefined>;
   /** The conflicting attribute. Absent if the conflict concerns the whole element or its parent. */

@@ -185,6 +185,7 @@ export class Decisions {
       subject: unit.describe(side),
       path: pathOf(element),
       id: nearestId(element),
+      theirId: unit.element('theirs')?.id,
       owners: eachVersion((version) => ownerOf(unit).element(version)),
       ...details,
       ...(sides ?? eachVersion((version) => unit.element(version))),

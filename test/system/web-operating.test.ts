@@ -138,7 +138,20 @@ t.test('operating', { skip: !CHROMIUM && 'chromium is not installed' }, async (t
     t.match(await notice.innerText(), /^move ledger to node2: .*start of ledger on node2: .*cannot open the data/s);
     t.match(await dialog.innerText(), /Stop\s+wiki/);
     await dialog.getByRole('button', { name: 'Cancel' }).click();
+    await row('ledger').locator('.name').first().click();
+    const failure = page.locator('.panel .note.critical', { hasText: 'start of ledger on node2' }).first();
+    t.match(await failure.innerText(), /node2: [^\n]+\ncannot open the data/, 'the reason has a line of its own');
+    const [box, panel] = await Promise.all([notice.boundingBox(), page.locator('.panel').boundingBox()]);
+    t.ok(box && panel && box.x + box.width <= panel.x, 'the notice leaves the panel free');
+    await page.keyboard.press('Escape');
     await notice.getByRole('button', { name: 'Close' }).click();
+  });
+
+  await t.test('the notice of a typed operation names it', async (t) => {
+    await page.locator('.command-bar input').fill('resource restart wiki');
+    await page.keyboard.press('Enter');
+    await dialog.getByRole('button', { name: 'Apply' }).click();
+    t.match(await page.locator('.done', { hasText: 'went as planned' }).innerText(), /^restart wiki: /);
   });
 
   await t.test('the cause in a failed row is not cut off', async (t) => {

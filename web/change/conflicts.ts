@@ -13,6 +13,7 @@ import {
   attributeConflicts,
   authorText,
   Conflicting,
+  conflictHeadline,
   conflictText,
   type Edits,
   theirsFor,
@@ -74,7 +75,13 @@ class Questions {
       conflict.kind === 'override' ? conflictText({ ...conflict, mine: undefined }, configuredSecrets()) : text;
     const key = digestOf([conflict.path, question, text !== conflictText(conflict) && epoch]);
     const object = enclosingObject(conflict.element);
-    return { key, text, id: object?.element.get('uname') ?? object?.id, sides: ['mine', 'theirs'] };
+    const isObjectDeleted = conflict.theirs === undefined && object?.element === conflict.element;
+    return {
+      key,
+      text: isObjectDeleted ? conflictHeadline(conflict, configuredSecrets()) : text,
+      id: object?.element.get('uname') ?? object?.id,
+      sides: ['mine', 'theirs'],
+    };
   }
 }
 

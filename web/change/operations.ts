@@ -190,6 +190,9 @@ export async function commitOperation(
   return { problems: [...(prepared?.problems ?? []), ...late], goals: prepared?.goals ?? [] };
 }
 
+export const operationText = ({ name, subject, node }: OperationRequest): string =>
+  [name, subject, node && `${name === 'move' ? 'to' : 'on'} ${node}`].filter(Boolean).join(' ');
+
 /** The arguments of `pcs` that do the same. */
 export function pcsWordsOf({ name, subject, node, isOff }: OperationRequest): string[] {
   const words = [name === 'fence' ? 'stonith' : 'resource', name, ...(subject === ALL ? [] : [subject])];

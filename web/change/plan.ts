@@ -19,7 +19,7 @@ import { editedBy, NeedsForce } from './commands.js';
 import { type ContinuedVersion, continued, NeedsChoices } from './conflicts.js';
 import { refuseAclChanges } from './grant.js';
 import { blockedMoves, NeedsConstraint } from './moves.js';
-import { commitOperation, pcsWordsOf, planOfOperation, withOperations } from './operations.js';
+import { commitOperation, operationText, pcsWordsOf, planOfOperation, withOperations } from './operations.js';
 import type { PreviewedEdits, Previews } from './previews.js';
 import {
   type Applied,
@@ -199,7 +199,7 @@ async function applyOperation(
       return { impact: current, goals: done.goals, ...(request.name === 'fence' && { absent: [request.subject] }) };
     });
     if (id === undefined && problems.length > 0) throw new CibError('EINVAL', problems.join('\n'));
-    return { revision: '', ...(id && { outcome: id }) };
+    return { revision: '', subject: operationText(request), ...(id && { outcome: id }) };
   } catch (error) {
     if (error instanceof PlanRefused) return { plan: await planOperation(client, request, planner) };
     throw error;

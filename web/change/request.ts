@@ -111,6 +111,8 @@ export interface Applied {
   readonly revision?: string;
   /** The updated plan, if it differs from the approved one. Nothing was changed. */
   readonly plan?: PlanView;
+  /** What an operation has done, since its verdict names no revision. */
+  readonly subject?: string;
   /** The id for `outcome`, if the change is being followed. */
   readonly outcome?: string | undefined;
 }

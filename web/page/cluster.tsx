@@ -10,7 +10,7 @@ import { ChangeDialog, Changes } from './change.js';
 import { ClusterSettings } from './cluster-settings.js';
 import { Clusters } from './clusters.js';
 import { CreatePanel } from './create.js';
-import { Done, operationText } from './done.js';
+import { Done } from './done.js';
 import { DraftBar, Drafts, useDraft, useShownView } from './draft.js';
 import { Configuration } from './editor/view.js';
 import { Frame } from './frame.js';
@@ -46,13 +46,13 @@ export function ClusterPage({ user, server, initial, onLogout, open }: Props) {
   const headline = useMemo(() => view && headlineOf(view), [view]);
   const route = useRoute();
   const [request, setRequest] = useState<ChangeRequest>();
-  const [done, setDone] = useState<Applied & { subject?: string }>();
+  const [done, setDone] = useState<Applied>();
   const [stopping, setStopping] = useState<string>();
   const draft = useDraft([view?.summary[0]?.revision, done]);
   // A move or restart can end after its dialog was closed, and another one was opened.
   const closed = (applied?: Applied): void => {
     setRequest((current) => (current === request ? undefined : current));
-    if (applied) setDone({ ...applied, ...(request?.kind === 'operation' && { subject: operationText(request) }) });
+    if (applied) setDone(applied);
     if (applied && route.subject?.kind === 'new')
       location.hash = route.subject.id === FENCE_DEVICE ? '#/fencing' : '#/cluster';
   };
@@ -90,7 +90,6 @@ export function ClusterPage({ user, server, initial, onLogout, open }: Props) {
         {done !== undefined && (
           <Done
             key={done.outcome}
-            subject={done.subject}
             applied={done}
             disruptions={faultsIn(view) + Number(stopping !== undefined)}
             propose={propose}

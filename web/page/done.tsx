@@ -1,6 +1,6 @@
 import { CircleCheck, LoaderCircle, TriangleAlert, X } from 'lucide-preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Applied, OperationRequest, Progress } from '../change/request.js';
+import type { Applied, Progress } from '../change/request.js';
 import type { Propose } from './change.js';
 import { get } from './request.js';
 import { useMay } from './rights.js';
@@ -27,12 +27,7 @@ function useProgress(id: string | undefined): Progress {
   return progress;
 }
 
-export const operationText = ({ name, subject, node }: OperationRequest): string =>
-  [name, subject, node && `${name === 'move' ? 'to' : 'on'} ${node}`].filter(Boolean).join(' ');
-
 interface Props {
-  /** What was done, if the verdict names no revision. */
-  readonly subject: string | undefined;
   readonly applied: Applied;
   /** The number of failures, lost nodes and node stops. A further one closes a notice of success. */
   readonly disruptions: number;
@@ -41,7 +36,7 @@ interface Props {
 }
 
 /** The notice after a change: its latest action, then its verdict, with an Undo button. */
-export function Done({ applied: { revision, outcome }, subject, disruptions, propose, close }: Props) {
+export function Done({ applied: { revision, outcome, subject }, disruptions, propose, close }: Props) {
   const may = useMay();
   const { verdict, lines } = useProgress(outcome);
   const [heading, ...details] = verdict ? lines : [outcome ? 'Applied; waiting for the cluster …' : 'Done.', ...lines];

@@ -37,8 +37,8 @@ const LogsText = ({ logs: { failures, journals, unavailable } }: { readonly logs
       <div key={`${resource} ${node} ${operation} ${time}`} class="quoted-output">
         <b>
           {operation} of {resource} on {node}: {result}
-        </b>{' '}
-        {reason} <span class="soft">{new Date(time).toLocaleString()}</span>
+        </b>
+        {reason && ` (${reason})`} <span class="soft">{new Date(time).toLocaleString()}</span>
         {output.length > 0 && <pre>{output.join('\n')}</pre>}
       </div>
     ))}

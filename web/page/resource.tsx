@@ -155,7 +155,7 @@ function Failures({ resource, failures }: { readonly resource: string; readonly 
             <b>
               {task} of {resource} on {node}: {result}
             </b>
-            {reason !== undefined && <span class="lines"> {reason}</span>}
+            {reason !== undefined && <div class="lines">{reason}</div>}
             {time !== undefined && <div class="soft">{new Date(time).toLocaleString()}</div>}
           </li>
         ))}

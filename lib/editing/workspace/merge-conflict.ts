@@ -71,12 +71,12 @@ export function withAuthor(text: string, author: Author | undefined): string {
 }
 
 /** The ids under which the journal may have recorded the concurrent change in a conflict. */
-function idsInvolved({ id, attribute, base, theirs, owners, referrer, inherited }: Conflict): string[] {
+function idsInvolved({ id, theirId, attribute, base, theirs, owners, referrer, inherited }: Conflict): string[] {
   const idsIn = (side: ConflictValue): readonly (string | undefined)[] => {
     if (side === undefined || typeof side === 'string') return [];
     return 'kind' in side ? [...side.walk()].map((part) => part.id) : side;
   };
-  const ids = [id, inherited?.id, ...idsIn(base), ...idsIn(theirs), ...idsIn(referrer)];
+  const ids = [id, theirId, inherited?.id, ...idsIn(base), ...idsIn(theirs), ...idsIn(referrer)];
   // A rename conflict carries the new local id, but the journal knows only the old id.
   if (typeof base === 'string' && base === owners.base?.id) ids.push(base);
   if (theirs === undefined && attribute === undefined)

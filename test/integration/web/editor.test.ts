@@ -114,6 +114,20 @@ t.test('a service comes with its members and constraints, and other objects are 
   await t.rejects(open('nosuch'), /nosuch/);
 });
 
+t.test('the refusal of an edit outside the text names no option of the shell', async (t) => {
+  const { open, save } = await setUp(t);
+  const refused = await save(replaced(await open('store'), 'group store disk db', 'group store disk db web'));
+  t.match(refused, { kind: 'invalid', errors: [{ text: /web/ }] });
+  t.notMatch(JSON.stringify(refused), /crm|--/);
+});
+
+t.test('a conflict over a deleted resource names it, and does not spell it out', async (t) => {
+  const { open, save, crm } = await setUp(t);
+  const edited = replaced(await open('web'), 'priority=1', 'priority=9');
+  await crm('delete web');
+  t.match(await save(edited), { kind: 'conflict', conflicts: [{ text: /^primitive web: theirs is deleted$/ }] });
+});
+
 t.test('saving keeps what a colleague and the forms have changed since the text was opened', async (t) => {
   const { open, save, commit, stored, crm, connect } = await setUp(t);
   const opened = await open();

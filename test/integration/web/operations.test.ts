@@ -33,7 +33,8 @@ t.test('an operation has the plan id of crm, and acts only once it is approved',
     if (crmLine) t.match(await succeed(`crm ${crmLine} --dry-run`), `Plan id: ${id} `, line);
     t.match(await applyChange(client, request, { digest: 'other' }, planner), { plan: { digest } }, line);
     t.equal(await succeed(query), before, line);
-    t.same(await applyChange(client, request, { digest }, planner), { revision: '' }, line);
+    const { subject, ...applied } = await applyChange(client, request, { digest }, planner);
+    t.same([subject?.split(' ')[0], applied], [line.split(' ')[1], { revision: '' }], line);
     const after = await succeed(`crm_resource --wait; ${query}`);
     t.not(after, before, line);
     return after;

@@ -24,8 +24,11 @@ import {
   renamesAcross,
   revisionOf,
 } from '../../../lib/editing/journal.js';
+import { changeCib } from '../../../lib/editing/workspace.js';
 import { applyChange, plan } from '../../../web/change/plan.js';
 import { Previews } from '../../../web/change/previews.js';
+import { configured } from '../../../web/queries/configured.js';
+import { historyOf } from '../../../web/queries/history.js';
 import { Disk } from '../../daemon/cib/disk.js';
 import { begin, DIRECTORY, randomFrom } from '../../daemon/cib/simulation.js';
 import { cibWith, pairs } from '../../harness/cib.js';
@@ -35,6 +38,8 @@ const START = cibWith({
   crm_config: pairs('cluster_property_set', 'o', { 'stonith-enabled': 'false' }),
   nodes: '<node id="7" uname="n1"/>',
 });
+
+const PLANNER = { previews: new Previews(), now: () => 0, mayGrant: true };
 
 async function liveClient(): Promise<LiveClient> {
   const disk = new Disk();
@@ -233,12 +238,54 @@ t.test('the journal for a marked file begins at its export', async (t) => {
 t.test('the page applies the undo of a rename as it has previewed it, after a later edit', async (t) => {
   const lines = ['configure primitive a lsb:a', 'configure rename a z', 'configure set z.meta.priority 2'];
   const { client, show } = await after(t.testdir(), ...lines);
-  const planner = { previews: new Previews(), now: () => 0, mayGrant: true };
   const request = { kind: 'undo', revision: '0.3.0' } as const;
-  const { digest } = await plan(client, request, planner);
-  t.ok((await applyChange(client, request, { digest, force: true }, planner)).revision);
+  const { digest } = await plan(client, request, PLANNER);
+  t.ok((await applyChange(client, request, { digest, force: true }, PLANNER)).revision);
   t.match(await show('a'), 'priority=2');
 });
+
+t.test("the page's undo of a rename is recorded as a rename, which an incident follows", async (t) => {
+  const { client } = await after(t.testdir(), 'configure primitive a lsb:a', 'configure rename a z');
+  const request = { kind: 'undo', revision: '0.3.0' } as const;
+  await applyChange(client, request, { ...(await plan(client, request, PLANNER)), force: true }, PLANNER);
+  t.equal((await readJournal(client)).entries.at(-1)?.renames, 'z>a');
+});
+
+t.test('the page offers no undo of a step that only sets or ends a hold', async (t) => {
+  const { client } = await after(t.testdir(), 'configure primitive a lsb:a');
+  await changeCib(client, (cib) => {
+    const set = find(cib, 'a').append(new Element('meta_attributes', { id: 'held' }));
+    markHeld(set.append(new Element('nvpair', { id: 'held-role', name: 'target-role' })), 'restart-2', true);
+  });
+  await changeCib(client, (cib) => releaseHolds(holdsIn(cib)));
+  t.same(
+    (await historyOf(client)).map(({ canUndo }) => canUndo),
+    [false, false, true],
+  );
+});
+
+for (const theirs of ['timeout=50s', 'interval=5s'])
+  t.test(`the page names the author of another override of an operation: ${theirs}`, async (t) => {
+    const inherited = [
+      'configure rsc_template base lsb:a op monitor interval=15s timeout=30s',
+      'configure primitive a @base',
+    ];
+    const { client, run } = await after(t.testdir(), ...inherited);
+    const { version } = await configured(client, 'a');
+    await changeCib(client, (cib) => {
+      const attributes = {
+        id: 'by-pcs',
+        name: 'monitor',
+        interval: '15s',
+        ...Object.fromEntries(theirs.split(' ').map((pair) => pair.split('='))),
+      };
+      find(cib, 'a').append(new Element('operations', {}, [new Element('op', attributes)]));
+    });
+    await run('configure set a.meta.priority 1');
+    const values = [{ object: 'a', scope: 'monitor', name: 'timeout', value: '45s' }];
+    const { conflicts } = await plan(client, { kind: 'commands', lines: [], values, version }, PLANNER);
+    t.match(conflicts, [{ author: /revision 0\.4\.0$/ }]);
+  });
 
 t.test('the history follows a recursive rename, and shows the pattern that it rewrote', async (t) => {
   const { run, output } = await after(

@@ -280,7 +280,11 @@ t.test('the page follows a restart that fails, and refuses one whose plan has ch
   t.match(await applyChange(client, request, { digest: 'other' }, planner), { plan: { digest } });
   t.same(cluster.actions, []);
   cluster.failing.add('start a');
-  t.same(await applyChange(client, request, { digest }, { ...planner, follow }), { revision: '', outcome: 'followed' });
+  t.same(await applyChange(client, request, { digest }, { ...planner, follow }), {
+    revision: '',
+    subject: 'restart a',
+    outcome: 'followed',
+  });
   t.same(placesIn(cluster), []);
   await t.rejects(applyChange(client, request, await plan(client, request, planner), planner), {
     message: /not running/,
