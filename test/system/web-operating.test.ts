@@ -138,7 +138,7 @@ t.test('operating', { skip: !CHROMIUM && 'chromium is not installed' }, async (t
     t.match(await notice.innerText(), /^move ledger to node2: .*start of ledger on node2: .*cannot open the data/s);
     t.match(await dialog.innerText(), /Stop\s+wiki/);
     await dialog.getByRole('button', { name: 'Cancel' }).click();
-    await row('ledger').locator('.name').first().click();
+    await open('resource/ledger');
     const failure = page.locator('.panel .note.critical', { hasText: 'start of ledger on node2' }).first();
     t.match(await failure.innerText(), /node2: [^\n]+\ncannot open the data/, 'the reason has a line of its own');
     const [box, panel] = await Promise.all([notice.boundingBox(), page.locator('.panel').boundingBox()]);
