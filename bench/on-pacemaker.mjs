@@ -1,21 +1,16 @@
 /**
- * Our shell against crmsh on one node that Debian's Pacemaker runs, in a container. All resources but one are
- * disabled, so the status has their probes. Each change is committed to an idle cluster. Needs root.
+ * Our shell against crmsh on one node that Debian's Pacemaker runs, in a container. Each change is committed
+ * to an idle cluster. Needs root.
  *
  *   node bench/on-pacemaker.mjs
  *
  * RESOURCES (300) and RUNS (7) set the size, and DEBIAN_RELEASE the release.
  */
-import { buildAll } from '../build/compile.mjs';
+import { configuration, median, resources, runs, startPacemaker } from './pacemaker-node.mjs';
 
-await buildAll();
-const { buildPackages, waitForNodes } = await import('../dist/js/test/harness/debian/cluster.js');
+const { buildPackages } = await import('../dist/js/test/harness/debian/cluster.js');
 const { DebianHosts, withDebianHosts } = await import('../dist/js/test/harness/debian/hosts.js');
-const { corosyncConf, PACKAGES } = await import('../dist/js/test/harness/debian/pacemaker.js');
-
-const resources = Number(process.env.RESOURCES ?? 300);
-const runs = Number(process.env.RUNS ?? 7);
-const median = (list) => list.toSorted((a, b) => a - b)[list.length >> 1];
+const { PACKAGES } = await import('../dist/js/test/harness/debian/pacemaker.js');
 
 const CASES = {
   'configure show': () => 'configure show',
@@ -26,18 +21,10 @@ const CASES = {
 };
 
 async function setUp(hosts) {
-  await hosts.run('node1', 'systemctl stop pacemaker corosync pcsd; rm -f /var/lib/pacemaker/cib/*');
-  await hosts.write('node1', '/etc/corosync/corosync.conf', corosyncConf(hosts.names));
   await hosts.upload('node1', buildPackages('deb', undefined, 'tools')[0], '/root/tools.deb');
-  await hosts.run('node1', 'dpkg -i tools.deb; systemctl start pacemaker');
-  await waitForNodes(hosts);
-  const primitive = (_, i) =>
-    `primitive r${i} ocf:pacemaker:Dummy params fake=${i} op monitor interval=10s meta target-role=${i === 0 ? 'Started' : 'Stopped'}`;
-  const lines = [
-    'property stonith-enabled=false load-threshold=10000%',
-    ...Array.from({ length: resources }, primitive),
-  ];
-  await hosts.run('node1', 'mcrm configure load update -', lines.join('\n'));
+  await hosts.run('node1', 'dpkg -i tools.deb');
+  await startPacemaker(hosts);
+  await hosts.run('node1', 'mcrm configure load update -', configuration);
 }
 
 /** Wall and CPU seconds of a command and its children. Pacemaker's daemons are not included. */

@@ -9,19 +9,13 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { loadavg } from 'node:os';
-import { buildAll } from '../build/compile.mjs';
+import { configuration, median, resources, runs, startPacemaker } from './pacemaker-node.mjs';
 
-await buildAll();
-const { waitForNodes } = await import('../dist/js/test/harness/debian/cluster.js');
 const { PACKAGES } = await import('../dist/js/test/harness/debian/from-workstation.js');
 const { addressOf, DebianHosts, withDebianHosts } = await import('../dist/js/test/harness/debian/hosts.js');
-const { corosyncConf } = await import('../dist/js/test/harness/debian/pacemaker.js');
 const { Workstation } = await import('../dist/js/test/harness/debian/workstation.js');
 
-const resources = Number(process.env.RESOURCES ?? 300);
-const runs = Number(process.env.RUNS ?? 7);
 const rtt = Number(process.env.RTT ?? 50);
-const median = (list) => list.toSorted((a, b) => a - b)[list.length >> 1];
 
 function delay(from, to) {
   from.setNoDelay().on('error', () => {});
@@ -37,20 +31,6 @@ const proxy = createServer((client) =>
     delay(server, client);
   }, rtt),
 );
-
-async function setUp(hosts, workstation) {
-  await hosts.run('node1', 'systemctl stop pacemaker corosync pcsd; rm -f /var/lib/pacemaker/cib/*');
-  await hosts.write('node1', '/etc/corosync/corosync.conf', corosyncConf(hosts.names));
-  await hosts.run('node1', 'systemctl start pacemaker');
-  await waitForNodes(hosts);
-  const primitive = (_, i) =>
-    `primitive r${i} ocf:pacemaker:Dummy params fake=${i} op monitor interval=10s meta target-role=${i === 0 ? 'Started' : 'Stopped'}`;
-  const lines = [
-    'property stonith-enabled=false load-threshold=10000%',
-    ...Array.from({ length: resources }, primitive),
-  ];
-  await workstation.run(`crm configure load update - <<'END'\n${lines.join('\n')}\nEND`);
-}
 
 async function commits(hosts, workstation) {
   const location = (id) => `configure location ${id} r1 100: node1`;
@@ -101,7 +81,8 @@ if (withDebianHosts(PACKAGES)) {
   await once(proxy.listen(0, '127.0.0.1').unref(), 'listening');
   const workstation = await Workstation.of(hosts, proxy.address().port);
   try {
-    await setUp(hosts, workstation);
+    await startPacemaker(hosts);
+    await workstation.run(`crm configure load update - <<'END'\n${configuration}\nEND`);
     await commits(hosts, workstation);
     await tabs(workstation);
     console.log(`${'load average'.padEnd(24)} ${loadavg()[0].toFixed(1)}`);
