@@ -145,6 +145,8 @@ const ON_PACEMAKER: Record<string, Stage> = {
   },
   async 'each command does what it does on the node'(t, hosts) {
     await hosts.upload('node1', join(ROOT, 'dist', 'metronome'), '/opt/metronome');
+    const addon = `koffi/linux_${process.arch}/koffi.node`;
+    await hosts.upload('node1', join(ROOT, 'dist', addon), `/opt/${addon}`);
     await hosts.run('node1', 'chmod +x /opt/metronome; ln -s metronome /opt/crm');
     await lawStage('ocf:pacemaker', '/opt/crm', false)(t, hosts);
   },
