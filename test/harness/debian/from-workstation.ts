@@ -100,7 +100,10 @@ const lawStage =
   async (t, hosts) => {
     const onNode = async (script: string) => (await hosts.attempt('node1', `set +e; CRM=${crm}\n${script}`)).output;
     const sides = { agents, onNode, remotely: workstation.run };
-    await onNode(`$CRM -w resource stop '*'; $CRM --force configure erase; $CRM -w resource cleanup`);
+    // Pacemaker's DC would write its own options again at some later time.
+    await onNode(`$CRM -w resource stop '*'; cibadmin --query --scope crm_config > /run/options
+      $CRM --force configure erase; cibadmin --replace --scope crm_config --xml-file /run/options
+      $CRM -w resource cleanup`);
     await setUp(t, sides);
     await t.test('reading', (t) => sameReads(t, sides));
     await t.test('writing', (t) => sameWrites(t, sides, isOurs));

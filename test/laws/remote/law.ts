@@ -37,6 +37,7 @@ const timeless = (output: string): string =>
     .replace(/\bmore\d/g, 'more')
     .replace(/Plan id: \w+/g, 'Plan id')
     .replace(/\b0\.\d+\.\d+\b/g, 'REVISION')
+    .replace(/(?<=name="last-lrm-refresh" value=")\d+/g, 'TIME')
     .replace(/ (?:epoch|num_updates|cib-last-written)="[^"]*"/g, '')
     .replace(/\d\d:\d\d(?::\d\d)?|\b\d+(?:\.\d+)? ?m?s\b(?!")/g, 'TIME');
 
