@@ -1,5 +1,6 @@
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import { int } from '../../cib/number/int.js';
 import { bzip2To } from '../../lib/os/fs/bzip2.js';
 import { type Files, systemFiles } from '../../lib/os/fs/files.js';
@@ -20,6 +21,26 @@ const LIMITS: Readonly<Record<Series, readonly [option: string, fallback: number
 const READ_TIMEOUT_MS = 2000;
 /** The maximum size of pending writes, in characters. Beyond it, new inputs are not saved. */
 const MAX_BACKLOG = 64 * 1024 * 1024;
+
+interface Pending {
+  readonly series: Series;
+  readonly path: string;
+  readonly nextNumber: number;
+  readonly length: number;
+  content(): string | Uint8Array;
+}
+
+const plain =
+  (text: string): Pending['content'] =>
+  () =>
+    text;
+const inflating =
+  (bytes: Uint8Array): Pending['content'] =>
+  () =>
+    inflateRawSync(bytes);
+
+/** bzip2 is slow, and has a low priority. Deflated, an input that waits for it takes a few percent of its size. */
+const deflated = (text: string): Pending['content'] => inflating(deflateRawSync(text, { level: 1 }));
 
 /**
  * The scheduler's inputs, saved for `crm_simulate -x`. Each series is a ring of numbered files, and `SERIES.last` has
@@ -52,20 +73,27 @@ export class SavedInputs {
     if (limit === 0) return undefined;
     const number = this.next.get(series) ?? (await this.read(series));
     if (number === undefined || this.backlog > MAX_BACKLOG) {
-      failed(new Error(`the disk under ${this.directory} does not respond`));
+      const problem = number === undefined ? 'does not respond' : 'or the compression is too slow';
+      failed(new Error(`the disk under ${this.directory} ${problem}`));
       return undefined;
     }
     const nextNumber = limit > 0 && number + 1 >= limit ? 0 : number + 1;
     this.next.set(series, nextNumber);
     const path = join(this.directory, `${series}-${number}.bz2`);
-    this.backlog += text.length;
+    const content = this.backlog > 0 ? deflated(text) : plain(text);
+    this.enqueue({ series, path, nextNumber, length: text.length, content }, failed);
+    return path;
+  }
+
+  /** A separate function, so that its closures do not keep the text. */
+  private enqueue(input: Pending, failed: (error: Error) => void): void {
+    this.backlog += input.length;
     this.saving = this.saving
-      .then(() => this.write(series, path, text, nextNumber))
+      .then(() => this.write(input))
       .catch(failed)
       .finally(() => {
-        this.backlog -= text.length;
+        this.backlog -= input.length;
       });
-    return path;
   }
 
   /** @returns undefined if the disk hangs */
@@ -77,9 +105,9 @@ export class SavedInputs {
     }
   }
 
-  private async write(series: Series, path: string, text: string, nextNumber: number): Promise<void> {
+  private async write({ series, path, content, nextNumber }: Pending): Promise<void> {
     await mkdir(this.directory, { recursive: true, mode: 0o750 });
-    await bzip2To(`${path}.new`, text);
+    await bzip2To(`${path}.new`, content());
     await rename(`${path}.new`, path);
     // hacluster owns the directory, so a symbolic link in it must not be followed.
     const last = join(this.directory, `${series}.last`);

@@ -28,6 +28,10 @@ export class SchedulerService implements DaemonService {
     private readonly log: Log,
   ) {}
 
+  /** A closure of `logAndSave` would keep its cluster in memory until the input is saved. */
+  private readonly logUnsaved = ({ message }: Error): void =>
+    this.log('warning', `Could not save the input of the scheduler: ${message}`);
+
   async request(body: unknown): Promise<SchedulingReply> {
     const { cib, now, transition } = body as SchedulingRequest;
     const root = await upgraded(parsePlain(cib, MAX_DEPTH) ?? parseXml(cib));
@@ -51,11 +55,9 @@ export class SchedulerService implements DaemonService {
     // With a time-based rule, the same CIB can lead to other actions later.
     const digest = md5().update(cib).update(actions.join()).digest('hex');
     if (this.last?.digest !== digest) {
-      const failed = ({ message }: Error) =>
-        this.log('warning', `Could not save the input of the scheduler: ${message}`);
       this.last = {
         digest,
-        file: await this.inputs.save(series, withExecutionDate(cib, now), cluster.options.text, failed),
+        file: await this.inputs.save(series, withExecutionDate(cib, now), cluster.options.text, this.logUnsaved),
       };
     }
     const { file } = this.last;

@@ -23,14 +23,14 @@ function deprioritise(pid: number, hasOwnSession: boolean): void {
  * Compresses a text into a file, asynchronously.
  * @throws CibError `compression`, and system errors
  */
-export async function bzip2To(path: string, text: string): Promise<void> {
+export async function bzip2To(path: string, text: string | Uint8Array): Promise<void> {
   // The existing file may be a link to another user's.
   await rm(path, { force: true });
   const file = await open(path, 'wx', 0o600);
   await compress(text, file.fd, path).finally(() => file.close());
 }
 
-function compress(text: string, fd: number, path: string): Promise<void> {
+function compress(text: string | Uint8Array, fd: number, path: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const fail = (message: string) => reject(new CibError('compression', message, { file: path }));
     const detached = text.length >= LARGE_TEXT;

@@ -1,3 +1,6 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import t from 'tap';
 import { parseXml } from '../../../cib/xml/parse.js';
 import { SavedInputs } from '../../../daemon/scheduler/inputs.js';
@@ -43,4 +46,19 @@ t.test('a saved input has its time, and is saved again if time changes the actio
     for (const now of [1500, 9000, 1e12]) await service.request({ cib: text, now, transition: 1 });
     t.same(dates, ['1', '1000000000']);
   }
+});
+
+t.test("an input that waits to be saved does not keep the scheduler's result in memory", async (t) => {
+  setFlagsFromString('--expose-gc');
+  const collectGarbage = runInNewContext('gc') as () => void;
+  const waiting: { failed: unknown; options: WeakRef<object> }[] = [];
+  const inputs = new SavedInputs('');
+  inputs.save = async (_series, _text, options, failed) => void waiting.push({ failed, options: new WeakRef(options) });
+  const service = new SchedulerService(inputs, () => {});
+  for (const id of ['a', 'b'])
+    await service.request({ cib: cibWith({ resources: primitive(id) }), now: 0, transition: 1 });
+  await nextTurn();
+  collectGarbage();
+  t.equal(waiting.length, 2);
+  t.ok(waiting[0]?.options.deref() === undefined);
 });
