@@ -33,6 +33,8 @@ export interface NodeProgram {
 }
 
 export interface NodeProgramOptions {
+  /** It changes nothing, so a host's recent reply may stand for it. */
+  readonly isQuery?: boolean | undefined;
   readonly env: Environment;
   /** Milliseconds. */
   readonly timeout: number;

@@ -12,6 +12,8 @@ import { filesScript } from './files.js';
 import { type ClusterIdentity, identityOf, isSameCluster } from './identity.js';
 import { Link } from './link.js';
 import { startThrough } from './program.js';
+import { RecentReply } from './recent-reply.js';
+import type { ShellReply } from './shell.js';
 import { type Destination, isDeniedLogin, type LoginKind } from './ssh.js';
 import { type Survey, survey, USER_KEY } from './survey.js';
 
@@ -49,6 +51,7 @@ export class RemoteNode implements ClusterNode, RemoteAccess {
   readonly identity: ClusterIdentity;
   /** Requests that may have changed the cluster. */
   writes = 0;
+  private readonly recent = new RecentReply(systemClock);
   private refreshing: Promise<void> | undefined;
   private ownDirectory: string | undefined;
   private createdKey: string | undefined;
@@ -98,10 +101,11 @@ export class RemoteNode implements ClusterNode, RemoteAccess {
   }
 
   /**
-   * Logs in again if the connection is lost, and repeats a survey that is older than this.
+   * Begins a line. Logs in again if the connection is lost, and repeats a survey that is older than this.
    * @throws CibError `ENOTCONN`
    */
   async refresh(kind: LoginKind, maxAgeMs: number): Promise<void> {
+    this.recent.forget();
     while (this.refreshing) await this.refreshing.catch(() => {});
     if (this.isClosed || (!this.failure && systemClock.monotonic() - this.login.surveyedAt < maxAgeMs)) return;
     this.refreshing = this.renew(kind).finally(() => {
@@ -159,7 +163,13 @@ export class RemoteNode implements ClusterNode, RemoteAccess {
   connect = (daemon: string) => this.login.link.connect(daemon);
 
   start(file: string, args: readonly string[], options: NodeProgramOptions): NodeProgram {
-    return startThrough((script) => this.login.link.request(script), file, args, options);
+    const send = (script: string): Promise<ShellReply> => this.login.link.request(script);
+    return startThrough(
+      (script) => this.recent.request(script, options.isQuery === true && !this.failure, send),
+      file,
+      args,
+      options,
+    );
   }
 
   planKey(): string | Buffer {

@@ -100,7 +100,7 @@ export class PacemakerCib implements LiveClient {
 
   /** The result is shared: callers must not change it. */
   private async snapshot(): Promise<Element> {
-    const text = await this.commands.run('cibadmin', ['--query']).catch(async (error: unknown) => {
+    const text = await this.commands.run('cibadmin', ['--query'], { isQuery: true }).catch(async (error: unknown) => {
       // Subscribers would miss changes, and after a migration the next connection is to our own daemon.
       await this.close();
       for (const listener of this.closeListeners.splice(0)) listener();

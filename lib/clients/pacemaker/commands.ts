@@ -19,7 +19,7 @@ export interface Commands {
   run(name: string, args: readonly string[], options?: RunOptions): Promise<string>;
 }
 
-interface RunOptions extends Pick<NodeProgramOptions, 'inputFile' | 'outputFile'> {
+interface RunOptions extends Pick<NodeProgramOptions, 'inputFile' | 'outputFile' | 'isQuery'> {
   readonly input?: string;
   readonly timeoutMs?: number;
   /** An exit status that is part of the answer, not a failure. */
@@ -74,10 +74,10 @@ async function run(
   options: RunOptions,
 ): Promise<string> {
   if (!isUpstreamBinary(file)) throw new CibError('ENOENT', `Pacemaker's ${file} is not installed`);
-  const { input, inputFile, outputFile, timeoutMs: timeout = TIMEOUT_MS, answerStatus = 0 } = options;
+  const { input, inputFile, outputFile, isQuery, timeoutMs: timeout = TIMEOUT_MS, answerStatus = 0 } = options;
   // Not the caller's environment, whose CIB_file or CIB_shadow would redirect the command.
   const env = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LC_ALL: 'C', CIB_user: user, ...options.env };
-  const settings = { env, timeout, input, inputFile, outputFile };
+  const settings = { env, timeout, input, inputFile, outputFile, isQuery };
   const program = clusterNode.remote?.start(file, args, settings) ?? executeHere(file, args, settings);
   const name = `Pacemaker's ${basename(file)}`;
   const end = await awaitReply(program.ended, name, program.kill);
