@@ -53,13 +53,14 @@ const recordedNodes = (run: Observed, name: string): readonly string[] =>
 export const mayRun = (run: Observed, name: string): boolean => recordedNodes(run, name).length > 0;
 
 /** By its own setting, or the maintenance mode of the cluster or of a node on which it runs. */
-export function isInMaintenance(run: Observed, name: string, cib = run.before.cib): boolean {
-  const facts = factsOf(cib);
-  return [name, 'the cluster', ...recordedNodes(run, name)].some((each) => facts.has(`${each} is in maintenance mode`));
-}
+/** By its own setting, or that of the cluster. */
+export const isInMaintenance = (run: Observed, name: string, cib = run.before.cib): boolean =>
+  [name, 'the cluster'].some((each) => factsOf(cib).has(`${each} is in maintenance mode`));
 
 export const isUnmanaged = (run: Observed, name: string, cib = run.before.cib): boolean =>
-  isInMaintenance(run, name, cib) || factsOf(cib).has(`${name} is unmanaged`);
+  isInMaintenance(run, name, cib) ||
+  recordedNodes(run, name).some((node) => factsOf(cib).has(`${node} is in maintenance mode`)) ||
+  factsOf(cib).has(`${name} is unmanaged`);
 
 /** The primitives that need one of these, directly or not: by a group, an order, a colocation or a remote node. */
 export function dependantsOf(run: Observed, names: readonly string[]): string[] {
