@@ -6,6 +6,7 @@ import { toSeconds } from '../interval.js';
 import { note } from '../log.js';
 import { findNode } from '../nodes.js';
 import { compareDigests, needsHostName } from '../operations/digest.js';
+import { awaitsRepeatedStop } from './in-use.js';
 import { Execution, Exit, type HistoryOperation, intervalOf, isFailureEntry } from './operation.js';
 import { callOf } from './order.js';
 
@@ -32,7 +33,8 @@ export function checkExpiry(operation: HistoryOperation): boolean {
     expired =
       epoch(resource.cluster) >= changed + timeout &&
       !waitsForFencing(operation, isLastFailure) &&
-      !awaitsRecovery(operation);
+      !awaitsRecovery(operation) &&
+      !awaitsRepeatedStop(resource, node, xml.parent?.elements('lrm_rsc_op') ?? []);
     unexpiredFailures = failures(resource, node, { effective: true, operation: xml }).failCount;
     if (isLastFailure && unexpiredFailures === 0) recheckAtExpiry(operation, changed + timeout);
   }

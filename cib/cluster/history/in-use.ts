@@ -5,6 +5,7 @@ import { withoutInstance } from '../find.js';
 import type { Node } from '../model/node.js';
 import { primitivesOf } from '../model/relations.js';
 import type { Resource } from '../model/resource.js';
+import { isFailureEntry } from './operation.js';
 import { callOf } from './order.js';
 import { reprobeRecordOf } from './outdated.js';
 
@@ -18,6 +19,14 @@ const stopsBefore = ({ cluster, id }: Resource, base: Resource): boolean =>
 export function usersOf(resource: Resource, node: Node): Resource[] {
   const uses = (each: Resource): boolean => (!each.managed || resource.removed) && stopsBefore(each, resource);
   return resource.blocked && resource.failed && recordedUse(resource, node) ? node.running.filter(uses) : [];
+}
+
+/** Whether a stop has failed during a use, and has not been repeated. No failure on that node expires until then. */
+export function awaitsRepeatedStop(resource: Resource, node: Node, history: readonly Element[]): boolean {
+  if (!recordedUse(resource, node)) return false;
+  const stops = history.filter((each) => each.get('operation') === 'stop');
+  const failure = stops.find(isFailureEntry);
+  return failure !== undefined && stops.every((each) => callOf(each) <= callOf(failure));
 }
 
 /** What replaces the fencing after a failed stop: a block while the use lasts, and then one more stop. */

@@ -56,8 +56,10 @@ export function decideUses(cluster: Cluster, order: ReprobeRecord['order']): InU
   const lacksTicket = primitives.some((each) => each.activeNodes.length > 0 && missingTickets(each).length > 0);
   const dependants = primitives.filter((each) => order.has(idOf(each)));
   const uses = new Map<string, InUse>();
-  for (const node of cluster.nodes.filter(({ online, unclean }) => online && !unclean)) {
-    const users = lacksTicket || node.shutdown ? [] : dependants.filter((each) => keepsNode(each, node));
+  // A node that has left keeps its history, and would be fenced for a failed stop that lacks its entry.
+  for (const node of cluster.nodes) {
+    const mayBlock = node.online && !node.unclean && !node.shutdown && !lacksTicket;
+    const users = mayBlock ? dependants.filter((each) => keepsNode(each, node)) : [];
     const used = new Set(users.flatMap((each) => order.get(idOf(each)) ?? []));
     for (const primitive of primitives) {
       const resource = idOf(primitive);
