@@ -1,4 +1,7 @@
-/** Leads the requests of the low-level tools through the gate. See docs/design/transaction.md. */
+/**
+ * Checks the changes of the low-level tools before they are sent. The checks that can refuse a change are "the gate".
+ * See docs/design/transaction.md.
+ */
 
 import type { Request } from '../cib/operations/request.js';
 import { isChange } from '../cib/operations/table.js';
@@ -32,12 +35,14 @@ async function checkOverridesOf(context: Context): Promise<void> {
   if (problem !== undefined) throw new UsageError(problem);
 }
 
+/** A `push` is always verified. A `routine` write comes from an agent, or is simple and can do no harm at present. */
 async function writerOf(client: CibClient, request: Request, context: Context): Promise<WriterKind> {
   if (client.backend !== 'live') return 'file';
   if (isAgent(context)) return 'routine';
   return (await isPlain(request)) && !(await isAtStake(client)) ? 'routine' : 'push';
 }
 
+/** Whether a copied resource still has the ban that keeps it from being probed and started. */
 async function hasUnfinishedCopy(client: CibClient): Promise<boolean> {
   const xpath = "/cib/configuration/constraints/rsc_location[@resource-discovery='never']";
   const bans = (await findElements(client, xpath, true).catch(ignoreCibError)) ?? [];

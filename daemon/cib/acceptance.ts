@@ -1,4 +1,8 @@
-/** The requests by which an operator gives up the absent nodes. docs/design/replication.md has the argument. */
+/**
+ * With an acceptance (`crm cib accept`, `unblock`), an operator lets a partition go on although absent nodes may have a
+ * newer CIB. The next change of the configuration uses it: that raises `admin_epoch`, so that this CIB wins the merge.
+ * A `bump` is such a change, without content. See docs/design/replication.md.
+ */
 import type { Request } from '../../cib/operations/request.js';
 import { CibError } from '../../cib/result/error.js';
 import type { Lease } from '../../lib/store/leases.js';
@@ -20,8 +24,8 @@ export function acceptingJob(job: Job, document: LiveDocument, ordering: Orderin
   if (!ordering.hasQuorum) return new CibError('no_quorum', NO_QUORUM);
   const accepts = Math.max(job.now, usedAcceptanceOf(lineage).time + 1, (ordering.acceptedAt ?? 0) + 1);
   // `unblock` asks to keep no provisional change, but an edit of the file was made for this start.
-  const isUsed = hasProvisionalChange(lineage) && (lineage.isEdited || !options?.acceptsProvisional);
-  return { ...jobOf({ operation: isUsed ? 'bump' : 'noop' }), accepts };
+  const isUsedAtOnce = hasProvisionalChange(lineage) && (lineage.isEdited || !options?.acceptsProvisional);
+  return { ...jobOf({ operation: isUsedAtOnce ? 'bump' : 'noop' }), accepts };
 }
 
 /**

@@ -1,4 +1,7 @@
-/** What one of two nodes does before it switches the other, which may be trying the same. See docs/design/fencing.md. */
+/**
+ * The steps before one of two nodes fences the other, which may be trying the same: it queries the devices, waits for its
+ * delay, and checks that it has not been fenced from its storage itself. See docs/design/fencing.md.
+ */
 import type { DeviceResult, RaceWait } from '../../lib/clients/fencer/fencer.js';
 import { type Device, reportsOff, unfences } from '../../lib/fencing/device.js';
 import { isolates } from '../../lib/fencing/effects.js';
@@ -65,6 +68,7 @@ export class Race implements Gate {
   readonly successors = new Set<string>();
   /** The devices of the level that the next order begins: none within a level, and undefined without levels. */
   level: readonly string[] | undefined;
+  /** The device action that waits. `pass` lets it run, or fails it. */
   private held: { readonly since: number; readonly pass: Pass } | undefined;
 
   constructor(

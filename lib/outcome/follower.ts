@@ -21,7 +21,7 @@ import {
   unmet,
 } from '../services/unmet.js';
 import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForIdle } from '../waiting/waiting.js';
-import { balanceOf, undoHelps } from './balance.js';
+import { aftermathOf, undoHelps } from './aftermath.js';
 import { busyIn, type Expectation, expectationOf, hasOtherCause, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
 import { forbiddenPromotions } from './outages.js';
@@ -207,7 +207,7 @@ export class Follower {
     const stillDown = unmet(cluster, suspects.map(toRun)).outages;
     return {
       ...this.summary(verdict),
-      ...balanceOf(expected, cluster),
+      ...aftermathOf(expected, cluster),
       ...(isBroken && this.undo && { undo: this.undo }),
       ...(verdict === 'elsewhere' && judgement.isDeferred && { deferred: true }),
       ...(outages.length > 0 && { outages: idsOf(outages) }),

@@ -64,7 +64,7 @@ export async function replaceByFile(
 async function writePush(
   client: CibClient,
   gated: Gate,
-  { edits, later, origin, reverts, judged }: Push,
+  { edits, later, origin, reverts, judged: comparedVersion }: Push,
   { name, request, overwrites }: PushedFile,
   context: Context,
 ): Promise<void> {
@@ -72,7 +72,8 @@ async function writePush(
   for (const warning of reverts.warnings) say(`warning: ${warning}`);
   if (reverts.question && !overwrites && (await context.askIfTyped?.(reverts.question)) === false)
     throw new CibError('ECANCELED');
-  const writer = gated(noting(judged ? unlessChanged(client, judged) : client, () => noteOf(origin)));
+  const guarded = comparedVersion ? unlessChanged(client, comparedVersion) : client;
+  const writer = gated(noting(guarded, () => noteOf(origin)));
   const isMerged = later?.action === 'merge';
   // A whole CIB also brings its status and its version, which edits lack.
   const isWhole = request.input?.name === 'cib' && request.section === undefined;

@@ -40,7 +40,7 @@ async function fetchWal(place: Workplace, fetch: Fetch, halt: Halt): Promise<voi
 }
 
 export class Fetcher {
-  /** The last attempt that has fetched, and the time that its election then gets. */
+  /** The last promotion attempt that needed a fetch, and the extended deadline of its election. */
   last: { readonly attempt: string | undefined; readonly deadline: number } | undefined;
   private failed: { readonly donor: string; readonly error: string; readonly at: number } | undefined;
 
@@ -61,7 +61,7 @@ export class Fetcher {
   }
 
   /** A server from which a fetch has failed is no donor for a while, so that the cluster stops choosing this node. */
-  screen = (peers: readonly Report[]): Report[] =>
+  withoutFailedDonor = (peers: readonly Report[]): Report[] =>
     peers.map((peer) =>
       this.failure && peer.listener?.id === this.failure.donor ? { ...peer, isDonor: false } : peer,
     );

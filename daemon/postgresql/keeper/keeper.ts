@@ -184,7 +184,7 @@ export class Keeper {
 
   private async observe(isBusy: boolean): Promise<View> {
     const { settings } = this.orders;
-    const peers = this.steps.fetcher.screen(await this.bulletin.peers());
+    const peers = this.steps.fetcher.withoutFailedDonor(await this.bulletin.peers());
     if (!isBusy) await this.doChores(peers);
     const ledger = this.disk.ledger();
     const { node, policy } = settings;

@@ -177,7 +177,7 @@ for (const [name, launch, segments, expected, error] of [
         .join(' '),
       expected,
     );
-    t.equal(fetcher.screen([{ node: 'n2', listener: donor, isDonor: true }])[0]?.isDonor, !error);
+    t.equal(fetcher.withoutFailedDonor([{ node: 'n2', listener: donor, isDonor: true }])[0]?.isDonor, !error);
   });
 
 t.test("an archive command finds its file's mark, and its output goes only to the server's log", async (t) => {

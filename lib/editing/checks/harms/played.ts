@@ -1,4 +1,7 @@
-/** The second copies and the fencings that a change adds. See docs/design/transaction.md. */
+/**
+ * Finds the fencings and the second copies of a resource that a change would cause. To "play" a CIB is to simulate the
+ * cluster's transitions on it. See docs/design/transaction.md.
+ */
 
 import { FENCING_REQUESTED } from '../../../../cib/cluster/fence.js';
 import { withoutInstance } from '../../../../cib/cluster/find.js';

@@ -10,7 +10,8 @@ import { type OperationRecord, recordedFailures, resultOf } from './records.js';
 
 const placeOf = ({ historyId, node }: OperationRecord): string => `${historyId} ${node}`;
 
-export function balanceOf({ before }: Expectation, cluster: Cluster): Pick<Outcome, 'cleared' | 'repaired' | 'down'> {
+/** The failures that were cleared, the services that run again, and those that are down. */
+export function aftermathOf({ before }: Expectation, cluster: Cluster): Pick<Outcome, 'cleared' | 'repaired' | 'down'> {
   const remaining = new Set(recordedFailures(cluster).map(placeOf));
   // The record of a deleted resource or a fenced node goes with it.
   const cleared = recordedFailures(before).filter(
