@@ -1,39 +1,31 @@
 /** What health and plans show about a server that works: its warnings, and what a change would cost. */
+import { createHash } from 'node:crypto';
 import { formatOutcomes } from '../../../cib/cluster/replica-attributes.js';
 import { firstOf } from '../../../cib/order/lists.js';
 import { replicationOf } from '../core/decide.js';
 import { outcomesOf } from '../core/survival.js';
 import { isFollowing, lastTerm, primaryOf, replayOf, type View } from '../core/view.js';
-import { type Settings, sinceBoot } from '../run-files.js';
+import { type ServerParameters, type Settings, sinceBoot } from '../run-files.js';
 import { type Inspection, inspect, QUERY_TIMEOUT_MS } from '../server/inspect.js';
 import { findPostmaster } from '../server/processes.js';
 import { type Query, Session } from '../server/session.js';
 import type { Bulletin } from './cluster.js';
+import { Comparison, type Digests } from './comparison.js';
 import type { SlotCopies, SlotList } from './slot-copies.js';
 
 const INSPECTION_INTERVAL_MS = 5000;
 const MAX_ARCHIVE_DELAY_SECONDS = 300;
 const MAX_NAMES = 10;
 
-type Digests = Inspection['settings'];
-
-type OfPrimary = { readonly [Name in 'settings' | 'access']?: Inspection[Name] | undefined };
-
 const isArchiveLate = ({ unarchived }: Inspection): boolean =>
   unarchived !== null && (unarchived.hasFailed || unarchived.seconds > MAX_ARCHIVE_DELAY_SECONDS);
 
-const differing = (own: Digests, other: Digests): string[] =>
-  Object.keys({ ...own, ...other })
-    .filter((name) => own[name] !== other[name])
-    .sort();
-
-function warningsOf(view: View, found: Inspection, isPrimary: boolean, ofPrimary: OfPrimary): string[] {
-  const { settings, pendingRestart, raisedLimits, logicalSlots, unarchived } = found;
+function warningsOf(view: View, found: Inspection, isPrimary: boolean, comparison: Comparison): string[] {
+  const { pendingRestart, raisedLimits, logicalSlots, unarchived } = found;
   const naming = (text: string, names: readonly string[]): string[] =>
     names.length > 0 ? [`${text}: ${firstOf(names, MAX_NAMES)}`] : [];
   const isLate = unarchived && isArchiveLate(found);
-  const different = differing(settings, ofPrimary.settings ?? settings);
-  const hasOtherRules = (ofPrimary.access ?? found.access) !== found.access;
+  const { settings: different, hasOtherRules } = comparison;
   const raised = different.filter((name) => raisedLimits.includes(name));
   const restart = `To restart it: crm -w node standby ${view.node}; crm -w node online ${view.node}`;
   // PostgreSQL also pauses for a primary's higher limit, and would then shut down instead of resuming.
@@ -55,8 +47,12 @@ function warningsOf(view: View, found: Inspection, isPrimary: boolean, ofPrimary
 }
 
 export class Advisor {
-  private last: { readonly at: number; readonly role: string; readonly found: Inspection } | undefined;
-  private ofPrimary: OfPrimary = {};
+  private last:
+    | { readonly at: number; readonly role: string; readonly found: Inspection; readonly parameters: string }
+    | undefined;
+  /** The digest of the resource's parameters in the last turn. */
+  private parameters = '';
+  private readonly comparison = new Comparison();
   private physicalSlots: SlotList | undefined;
   private slotError: string | undefined;
   private failedAt = 0;
@@ -64,6 +60,7 @@ export class Advisor {
   constructor(
     private readonly bulletin: Bulletin,
     private readonly copies: SlotCopies,
+    private readonly readParameters: () => ServerParameters,
   ) {}
 
   /**
@@ -74,14 +71,17 @@ export class Advisor {
   async publish(view: View, settings: Settings, warnings: readonly string[], owesArchive: boolean): Promise<void> {
     const { kind } = view.server;
     if (kind === 'stopped') this.last = undefined;
-    if (kind === 'primary' || kind === 'standby') await this.refresh(view, settings);
-    const { found, role } = this.last ?? {};
+    const before = this.parameters;
+    this.parameters = createHash('sha256').update(JSON.stringify(this.readParameters())).digest('hex').slice(0, 8);
+    // The server gets new parameters only in the next turn.
+    if ((kind === 'primary' || kind === 'standby') && this.parameters === before) await this.refresh(view, settings);
+    const { found, role, parameters } = this.last ?? {};
     const isPrimary = role === 'primary';
     const required = view.policy.waitsForStandby ? replicationOf(view).commits.count : 0;
     const outcomes = outcomesOf(view);
     const all = [
       warnings,
-      found ? warningsOf(view, found, isPrimary, this.ofPrimary) : [],
+      found ? warningsOf(view, found, isPrimary, this.comparison) : [],
       this.copies.warnings(),
       this.slotError ?? [],
     ];
@@ -93,7 +93,7 @@ export class Advisor {
         ifLost: outcomes ? formatOutcomes(outcomes) : this.bulletin.advice.ifLost,
         logicalSlots: (found && firstOf(found.logicalSlots, MAX_NAMES)) || undefined,
         settings: JSON.stringify(found?.settings),
-        access: JSON.stringify(found?.access),
+        access: JSON.stringify({ rules: found?.access, parameters }),
         physicalSlots: JSON.stringify(this.physicalSlots),
       }),
     };
@@ -109,19 +109,23 @@ export class Advisor {
     const query: Query = (sql) => session.query(postmaster, QUERY_TIMEOUT_MS, sql);
     const found = await inspect(session, postmaster).catch(() => undefined);
     if (found) {
-      this.last = { at: sinceBoot(), role, found };
+      this.last = { at: sinceBoot(), role, found, parameters: this.parameters };
       this.slotError = await this.keepSlots(view, query).then(
         () => undefined,
         ({ message }: Error) => `it cannot keep the physical slots: ${message}`,
       );
     } else this.failedAt = sinceBoot();
     session.close();
+    if (!found) return;
+    const own = { settings: found.settings, rules: found.access, parameters: this.parameters };
     const node = role === 'standby' ? primaryOf(view)?.node : undefined;
-    const { bulletin } = this;
-    this.ofPrimary = node
-      ? { settings: await bulletin.factOn(node, 'settings'), access: await bulletin.factOn(node, 'access') }
-      : {};
+    this.comparison.update(own, node ? await this.digestsOn(node) : {}, sinceBoot());
   }
+
+  private digestsOn = async (node: string): Promise<Digests> => ({
+    ...(await this.bulletin.factOn<Digests>(node, 'access')),
+    settings: await this.bulletin.factOn(node, 'settings'),
+  });
 
   /** A primary of the previous release publishes no list, which is not an empty one. */
   private async keepSlots(view: View, query: Query): Promise<void> {

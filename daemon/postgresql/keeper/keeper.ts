@@ -66,7 +66,7 @@ export class Keeper {
   ) {
     const { layout } = orders.settings;
     this.status = files.status(orders.run) ?? { run: orders.run, at: 0 };
-    this.advisor = new Advisor(bulletin, new SlotCopies(layout));
+    this.advisor = new Advisor(bulletin, new SlotCopies(layout), files.parameters);
     this.disk = new Disk(layout);
     this.log = new ServerLog(layout);
     this.watch = new Watch(files, orders.settings);

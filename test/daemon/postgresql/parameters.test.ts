@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { type LocalSlot, planCopies, type SlotFacts } from '../../../daemon/postgresql/core/slots.js';
+import { Comparison } from '../../../daemon/postgresql/keeper/comparison.js';
 import { SlotCopies } from '../../../daemon/postgresql/keeper/slot-copies.js';
 import { AccessRules } from '../../../daemon/postgresql/server/access.js';
 import { environmentOf } from '../../../daemon/postgresql/server/environment.js';
@@ -65,6 +66,27 @@ t.test('rules that cannot be put in place are a warning, and are tried again', a
   t.match(access.warnings(), [/previous rules are in use: permission denied/]);
   t.same([await apply(async () => []), access.warnings()], [true, []]);
 });
+
+t.test(
+  'a change of the parameters is no difference from the primary, unless the nodes keep different ones',
+  async (t) => {
+    const comparison = new Comparison();
+    const version = (name: string) => ({ settings: { work_mem: name }, rules: name, parameters: name });
+    const compare = (own: string, primary: object, seconds: number) => {
+      comparison.update(version(own), primary, seconds * 1000);
+      return [comparison.settings, comparison.hasOtherRules];
+    };
+    const none = [[], false];
+    t.same(
+      [compare('a', version('b'), 0), compare('b', version('b'), 5), compare('c', version('b'), 60)],
+      [none, none, none],
+    );
+    t.same(compare('c', version('b'), 80), [['work_mem'], true]);
+    t.same(compare('c', { ...version('c'), rules: 'own' }, 85), [[], true]);
+    t.same(compare('d', version('c'), 90), [[], true], 'a known difference stays');
+    t.same(compare('d', { settings: {} }, 95), [['work_mem'], false], 'a primary of the previous release');
+  },
+);
 
 t.test("a server gets the variables of Debian's environment file", async (t) => {
   const root = t.testdir({ environment: "# A = 1\nB = simple # note\nc='it''s # here'\nPATH '/opt/bin'\n" });
