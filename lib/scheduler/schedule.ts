@@ -86,7 +86,7 @@ export function decide(
   if (corrected) return decide(unpack(cluster.cib, run), stopping, corrected, frozen);
   for (const resource of unmanaged) resource.managed = true;
   reattach?.();
-  cluster.graph = { ...graph, destinations, reprobes: decideReprobes(cluster) };
+  cluster.graph = { ...graph, destinations, reprobes: decideReprobes(cluster, former) };
   awaitDateSpecs(cluster);
   // Expected results start no transition, so request one.
   const actions = graph.synapses.map(({ action }) => action);

@@ -1,10 +1,12 @@
 /** The failed stop of a resource that another one still uses says nothing about its node. See docs/design/reprobes.md. */
 import type { InUse } from '../../document/reprobes.js';
+import { isDeletionHold } from '../../merge/holds.js';
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import type { Node } from '../model/node.js';
 import { primitivesOf } from '../model/relations.js';
 import type { Resource } from '../model/resource.js';
+import { holdOn } from '../waits/holds.js';
 import { isFailureEntry } from './operation.js';
 import { callOf } from './order.js';
 import { reprobeRecordOf } from './outdated.js';
@@ -36,5 +38,6 @@ export function policyAfterUse(resource: Resource, node: Node, stop: Element): '
   if (use.failedCall !== undefined) return use.failedCall === callOf(stop) ? 'restart' : undefined;
   const isManaged = (each: Resource): boolean => !each.removed && each.isConfiguredManaged && !each.maintenance;
   const pair = [resource, ...primitivesOf(resource.cluster).filter((each) => stopsBefore(each, resource))];
-  return pair.every(isManaged) ? 'restart' : 'block';
+  const hold = holdOn(resource);
+  return pair.every(isManaged) && !(hold && isDeletionHold(hold)) ? 'restart' : 'block';
 }

@@ -86,7 +86,8 @@ export function findReprobes(cluster: Cluster): void {
   const primitives = primitivesOf(cluster).filter(canChangeByHand);
   const unmanaged = unmanagedIn(cluster, primitives);
   const record = reprobeRecordOf(cluster);
-  if ((record === NO_REPROBES && unmanaged.size + cluster.changedByHand.length === 0) || !isForOwnDc(cluster)) return;
+  const hasNews = unmanaged.size + cluster.changedByHand.length > 0 || primitives.some(({ leaving }) => leaving);
+  if ((record === NO_REPROBES && !hasNews) || !isForOwnDc(cluster)) return;
   const released = record.unmanaged.filter((each) => !unmanaged.has(pairKey(each)));
   const resources = new Set(released.map(({ resource }) => resource));
   const nodes = new Set(released.flatMap(({ resource, node }) => (resource ? [] : node)));
@@ -176,8 +177,11 @@ export const isReprobe = ({ task, meta }: Action): boolean => task === 'monitor'
 
 export const reprobeOf = ({ meta }: Action): Reprobe | undefined => readReprobe(meta.get(REPROBE));
 
-/** @returns the record for the status section; undefined if that has none, and needs none */
-export function decideReprobes(cluster: Cluster): ReprobeRecord | undefined {
+/**
+ * @param former as it is scheduled if no resource is leaving
+ * @returns the record for the status section; undefined if that has none, and needs none
+ */
+export function decideReprobes(cluster: Cluster, former = cluster): ReprobeRecord | undefined {
   const reprobes = known.get(cluster);
   const homes = isForOwnDc(cluster) ? decideHomes(cluster) : [];
   if (unblocks(cluster, homes)) recheckBy(cluster, epoch(cluster) + 1);
@@ -190,7 +194,7 @@ export function decideReprobes(cluster: Cluster): ReprobeRecord | undefined {
   for (const [resource, nodes] of reprobes.due)
     for (const node of nodes)
       if (allowed.has(pairKey({ resource, node: node.name })) || mayReturn(node)) addTo(due, resource, node.name);
-  const order = decideStopOrder(cluster);
+  const order = decideStopOrder(cluster, former.orderings);
   const record = { round, unmanaged, failed, due, homes, leaving, order, inUse: decideUses(cluster, order) };
   return isEmptyRecord(record) && reprobeRecordOf(cluster) === NO_REPROBES ? undefined : record;
 }

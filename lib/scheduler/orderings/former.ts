@@ -15,14 +15,14 @@ const idOf = ({ id }: Resource): string => withoutInstance(id);
 const isActive = ({ activeNodes }: Resource): boolean => activeNodes.length > 0;
 
 /**
- * The present order of the active, unmanaged resources, and the recorded one that still concerns them or deleted ones.
+ * The present order of the active resources that are unmanaged or leaving, and the recorded one that still concerns them or deleted ones.
  * @returns by resource, those that stop after it
  */
-export function decideStopOrder(cluster: Cluster): Map<string, string[]> {
+export function decideStopOrder(cluster: Cluster, orderings: Cluster['orderings']): Map<string, string[]> {
   const active = primitivesOf(cluster).filter(isActive);
   const running = new Set(active.map(idOf));
   const loose = new Set(
-    active.filter((each) => each.removed || each.maintenance || !each.isConfiguredManaged).map(idOf),
+    active.filter((each) => each.removed || each.leaving || each.maintenance || !each.isConfiguredManaged).map(idOf),
   );
   const order = new Map<string, Set<string>>();
   const deleted = new Set(active.filter(({ removed }) => removed).map(idOf));
@@ -35,7 +35,7 @@ export function decideStopOrder(cluster: Cluster): Map<string, string[]> {
   if (loose.size === 0) return new Map();
   for (const [first, later] of reprobeRecordOf(cluster).order) for (const then of later) add(first, then);
   const idsIn = (resource: Resource): Set<string> => new Set(primitivesIn([resource]).map(idOf));
-  for (const { firstResource, firstTask, thenResource, thenTask, constraint } of cluster.orderings) {
+  for (const { firstResource, firstTask, thenResource, thenTask, constraint } of orderings) {
     if (!firstResource || !thenResource || !DOWN.test(firstTask) || !DOWN.test(thenTask)) continue;
     const areNeighbours =
       isPrimitive(firstResource) && isPrimitive(thenResource) && outermost(firstResource) === outermost(thenResource);

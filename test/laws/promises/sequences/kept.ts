@@ -105,6 +105,10 @@ export const FIXED: Readonly<Record<string, Sequence>> = {
     [unmanage(), { kind: 'delete', target: 'db', route: 'tool' }],
     { ...HELD_BY_APP, link: 'group' },
   ),
+  'a tool deletes the first member of a group, and leaves the others running': sequence(
+    [{ kind: 'delete', target: 'db', route: 'tool' }],
+    { ...HELD_BY_APP, link: 'group' },
+  ),
   'a move by hand that probes deny, from a node that lacks the program': sequence(
     [unmanage(), { kind: 'program removed', ...ON_NODE1 }, { kind: 'move by hand', target: 'app', node: 'node2' }],
     { link: 'constraints', db: { deniesProbes: true } },
