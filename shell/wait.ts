@@ -50,7 +50,7 @@ export async function awaitGoals(
   onEnd?: (cluster: Cluster, isTimeout: boolean) => Promise<void>,
 ): Promise<boolean> {
   const { NoDc, WaitTimeout } = await import('../lib/waiting/waiting.js');
-  const { missOf } = await import('../lib/outcome/outages.js');
+  const { missOf } = await import('../lib/outcome/missed-goals.js');
   try {
     const cluster = await idleCluster(session);
     await onEnd?.(cluster, false);

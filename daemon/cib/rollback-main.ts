@@ -6,7 +6,7 @@ import { localDaemons } from '../../lib/command/daemons.js';
 import { openLog } from '../../lib/os/logging/log.js';
 import { openNodeLog } from '../../lib/os/settings.js';
 import { systemClock } from '../../lib/os/time/clock.js';
-import { rollBackOverdue } from '../../lib/outcome/adopt.js';
+import { rollBackOverdue } from '../../lib/outcome/abandoned-lease.js';
 import { trialLines } from '../../lib/outcome/outcome.js';
 import { isLaunched, ROLLBACK_PROGRAM } from './settings.js';
 

@@ -6,7 +6,7 @@ import { nameOf } from '../services/requirements.js';
 import type { Expectation } from './expectation.js';
 import type { Judgement } from './judge.js';
 import type { Outcome } from './outcome.js';
-import { type OperationRecord, recordedFailures, resultOf } from './records.js';
+import { type OperationRecord, recordedFailures, resultOf } from './recorded-operations.js';
 
 const placeOf = ({ historyId, node }: OperationRecord): string => `${historyId} ${node}`;
 

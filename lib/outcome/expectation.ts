@@ -14,7 +14,7 @@ import type { Edits } from '../editing/workspace.js';
 import { isReprobe } from '../scheduler/actions/reprobes.js';
 import { nameOf, type Requirement, toRun, toStart, workingCount } from '../services/requirements.js';
 import { type Goal, partNames, pendingActions, resourcesInFlight, subjectOf } from '../waiting/waiting.js';
-import { type OperationRecord, recordedFailures } from './records.js';
+import { type OperationRecord, recordedFailures } from './recorded-operations.js';
 import { type Change, type Required, requiredAfter } from './required.js';
 import type { ResultLog } from './result-log.js';
 

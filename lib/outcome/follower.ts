@@ -24,10 +24,10 @@ import { awaitedLines, isSettled, Stopwatch, type Waiter, WaitTimeout, waitForId
 import { aftermathOf, undoHelps } from './aftermath.js';
 import { busyIn, type Expectation, expectationOf, hasOtherCause, type Written } from './expectation.js';
 import { attribute, type Judgement, judge } from './judge.js';
-import { forbiddenPromotions } from './outages.js';
+import { forbiddenPromotions } from './missed-goals.js';
 import { type ActionResult, type Outcome, shortened } from './outcome.js';
 import { fencedSince, fences, foundByProbes } from './placement.js';
-import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
+import { type OperationRecord, recordedFailures, repeats, resultOf } from './recorded-operations.js';
 import type { ResultLog } from './result-log.js';
 
 /** How long a change that goes through another daemon may take to reach the CIB. */

@@ -19,11 +19,11 @@ import { allowedBy, nameOf, type Requirement, toRun, willRun, workingCount } fro
 import { dependsOnAgents, outageLines, type Unmet, unmet } from '../services/unmet.js';
 import { enabledParts, type Goal, pendingActions } from '../waiting/waiting.js';
 import { type Expectation, hasOtherCause, loopingIn } from './expectation.js';
-import { isAsWritten, isRedefined, laterChanges } from './others.js';
-import { forbiddenPromotions, missOf } from './outages.js';
+import { isAsWritten, isRedefined, laterChanges } from './later-changes.js';
+import { forbiddenPromotions, missOf } from './missed-goals.js';
 import { fencedText, shortened } from './outcome.js';
 import { deviationsFrom, fencedSince, foundByProbes, requirementsOfPlan } from './placement.js';
-import { type OperationRecord, recordedFailures, repeats } from './records.js';
+import { type OperationRecord, recordedFailures, repeats } from './recorded-operations.js';
 
 export interface Attribution {
   /** Whether the change is responsible for what happens to a primitive. */

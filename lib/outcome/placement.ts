@@ -7,7 +7,7 @@ import { groupBy } from '../../cib/order/lists.js';
 import type { Effect, Impact } from '../editing/impact.js';
 import { instancesInService, instancesNamed } from '../services/presence.js';
 import { nameOf, type Requirement, requirementsMetBy, toRun } from '../services/requirements.js';
-import type { OperationRecord } from './records.js';
+import type { OperationRecord } from './recorded-operations.js';
 
 const nodesOf = (cluster: Cluster, id: string, asPrimary: boolean): string[] =>
   instancesInService(cluster, id).flatMap(({ isPromoted, place }) => (isPromoted || !asPrimary ? place.name : []));

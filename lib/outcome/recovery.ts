@@ -14,7 +14,7 @@ import { hasOtherCause, loopingIn } from './expectation.js';
 import { type Follower, REACTION_GRACE_MS } from './follower.js';
 import { type Outcome, operationsText, shortened, type TrialEnd } from './outcome.js';
 import { relocations } from './placement.js';
-import { type OperationRecord, recordedFailures, repeats, resultOf } from './records.js';
+import { type OperationRecord, recordedFailures, repeats, resultOf } from './recorded-operations.js';
 
 /** After any other failure, the state of the service is for an operator to judge. */
 const CLEANED_ACTIONS: ReadonlySet<string> = new Set(['start', 'monitor', 'probe']);

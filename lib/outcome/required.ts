@@ -13,7 +13,7 @@ import { UNFINISHED_SUFFIX } from '../../cib/references/relocation.js';
 import { configuredPrimitives } from '../../cib/view/view.js';
 import type { Impact } from '../editing/impact.js';
 import type { Edits } from '../editing/workspace.js';
-import { idleWith } from '../services/copy.js';
+import { idleWith } from '../services/cib-copy.js';
 import { lastingExcess } from '../services/excess.js';
 import { AGENTS } from '../services/obstacles/attributes.js';
 import { excusesIn } from '../services/obstacles/views.js';

@@ -2,7 +2,7 @@ import { CibError, ignoreCode } from '../../cib/result/error.js';
 import type { Element } from '../../cib/xml/element.js';
 import { type CibClient, type LiveClient, runsPacemaker } from '../clients/cib/client.js';
 import { queryCib, requireVisibleRoot } from '../clients/cib/find.js';
-import { byOccurrence, type OperationRecord, recordsIn, recordsInPatch } from './records.js';
+import { byOccurrence, type OperationRecord, recordsIn, recordsInPatch } from './recorded-operations.js';
 
 /**
  * The results of all operations since a moment. The status keeps only each resource's latest ones, so they are taken

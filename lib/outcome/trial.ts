@@ -14,7 +14,7 @@ import { failedRollbacks, revisionOf } from '../editing/journal.js';
 import { wasRolledBack } from '../editing/shadow.js';
 import type { Edits } from '../editing/workspace.js';
 import { causeLines } from '../services/cause.js';
-import { causesOf } from '../services/causes.js';
+import { causesOf } from '../services/find-causes.js';
 import { scheduledCount, toRun } from '../services/requirements.js';
 import { MAX_NAMED } from '../services/unmet.js';
 import { waitUntil } from '../waiting/waiting.js';

@@ -1,4 +1,4 @@
-/** A cause, and what views derive from a list of them. `causes.ts` finds them. */
+/** A cause, and what views derive from a list of them. `find-causes.ts` finds them. */
 
 import type { Source } from '../../cib/cluster/model/score-trace.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';

@@ -9,11 +9,11 @@ import { lacksQuorum } from '../../cib/cluster/quorum.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { stampText } from '../../cib/time/text.js';
 import { dependencyGraph } from '../scheduler/dependencies/dependencies.js';
-import { type Excuse, idleWith } from './copy.js';
-import { laterTimes } from './later.js';
+import { type Excuse, idleWith } from './cib-copy.js';
 import { AGENTS } from './obstacles/attributes.js';
 import { cleanUp } from './obstacles/edits.js';
 import { copiesOf, nameOf, type Requirement, requirementsMetBy, scheduledCount, willRun } from './requirements.js';
+import { laterTimes } from './rule-times.js';
 
 /** A requirement that the cluster will not meet, even if every action succeeds. */
 export interface PredictedOutage {

@@ -6,7 +6,7 @@ import type { Resource } from '../../cib/cluster/model/resource.js';
 import { groupBy } from '../../cib/order/lists.js';
 import { sectionEntries, sectionIn } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
-import type { Excuse } from './copy.js';
+import type { Excuse } from './cib-copy.js';
 import { excusesIn } from './obstacles/views.js';
 
 function namesNodes(location: Element): boolean {

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../cib/cluster/model/cluster.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { excessText } from './account.js';
-import { type Excuse, idleWith } from './copy.js';
+import { type Excuse, idleWith } from './cib-copy.js';
 import { lastingExcess } from './excess.js';
 import { AGENTS } from './obstacles/attributes.js';
 import { excusesIn } from './obstacles/views.js';

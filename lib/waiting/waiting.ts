@@ -5,4 +5,4 @@ export * from './pending.js';
 export * from './phase-timeout.js';
 export * from './resource-lookup.js';
 export * from './state.js';
-export * from './wait.js';
+export * from './wait-loop.js';

@@ -8,7 +8,7 @@ import type { Element } from '../../cib/xml/element.js';
 import { playUntilIdle } from '../player/player.js';
 import { schedule } from '../scheduler/schedule.js';
 import { accountOf } from '../services/account.js';
-import { Copy } from '../services/copy.js';
+import { Copy } from '../services/cib-copy.js';
 import type { Correction } from '../services/explain/correction.js';
 import { costOf } from '../services/explain/cost.js';
 import type { Remedy } from '../services/explain/explanation.js';

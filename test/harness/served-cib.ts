@@ -4,7 +4,7 @@ import { CibError } from '../../cib/result/error.js';
 import { parseXml } from '../../cib/xml/parse.js';
 import { inProcessDaemons } from '../../lib/clients/in-process.js';
 import { localDaemons } from '../../lib/command/daemons.js';
-import { rollBackOverdue } from '../../lib/outcome/adopt.js';
+import { rollBackOverdue } from '../../lib/outcome/abandoned-lease.js';
 import { CibManager } from '../laws/promises/cluster/cib-manager.js';
 
 export interface ServedCib {

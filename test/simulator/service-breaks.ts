@@ -15,7 +15,7 @@ export const SERVICE_BREAKS: readonly Break[] = [
   {
     name: 'views: a cause is not traced through an order',
     story: 'views',
-    file: 'lib/services/causes.js',
+    file: 'lib/services/find-causes.js',
     from: '...blockersOf(subject)',
     to: '...[]',
     violation: /^no cause/,

@@ -8,7 +8,7 @@ import type { TextMask } from '../../cib/options/secret-text.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import { accountOf, excessText } from '../../lib/services/account.js';
 import { causeLines } from '../../lib/services/cause.js';
-import { causesOf } from '../../lib/services/causes.js';
+import { causesOf } from '../../lib/services/find-causes.js';
 import { hasSubject, labelsInColumn, summarisedLabels } from '../../lib/services/obstacle-labels.js';
 import { isSettled, type ServiceState } from '../../lib/services/states.js';
 import { changesByService } from '../../lib/status/rows/activity.js';

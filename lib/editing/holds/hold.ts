@@ -10,7 +10,7 @@ import { forced, urgent } from '../../clients/cib/forced.js';
 import { Leaseholder } from '../../clients/cib/lease.js';
 import { mayBeOutdated, retrying } from '../../clients/cib/retry.js';
 import { beforeSignalOrSuspension } from '../../os/before-signal.js';
-import type { Waiter } from '../../waiting/wait.js';
+import type { Waiter } from '../../waiting/wait-loop.js';
 import { readCurrent } from '../workspace/current.js';
 import { writeOver } from '../workspace/write.js';
 import { areDisabled, heldCopy } from './held.js';

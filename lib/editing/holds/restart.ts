@@ -18,7 +18,7 @@ import { dependsOnAgents, MAX_NAMED, OUTAGE_GRACE_MS, type Outage, unmet } from 
 import { busyAmong, historyOf } from '../../waiting/pending.js';
 import type { Phase } from '../../waiting/phase-timeout.js';
 import { partsOf } from '../../waiting/state.js';
-import { Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from '../../waiting/wait.js';
+import { Stopwatch, type Waiter, WaitTimeout, waitForIdle, waitUntil } from '../../waiting/wait-loop.js';
 import { delaysRestart } from '../impact/awaited.js';
 import { holdersIn } from './held.js';
 import { Hold } from './hold.js';

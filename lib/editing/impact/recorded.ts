@@ -1,9 +1,9 @@
 /** Why a resource leaves its node or its promoted role, from the record of the scheduler run that decides so. */
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import { flattened, NODE_STATES } from '../../services/cause.js';
-import { causesOf, recordOf } from '../../services/causes.js';
 import { scoresOf } from '../../services/explain/scores.js';
 import { subjectNamed } from '../../services/explain/subject.js';
+import { causesOf, recordOf } from '../../services/find-causes.js';
 import type { Effect } from './impact.js';
 
 /** The scores that a user or a failure has given, as opposed to those that follow from other resources. */

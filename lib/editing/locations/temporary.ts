@@ -9,7 +9,7 @@ import { forced, urgent } from '../../clients/cib/forced.js';
 import { Leaseholder } from '../../clients/cib/lease.js';
 import { retrying } from '../../clients/cib/retry.js';
 import { beforeSignalOrSuspension } from '../../os/before-signal.js';
-import type { Waiter } from '../../waiting/wait.js';
+import type { Waiter } from '../../waiting/wait-loop.js';
 import { readCurrent } from '../workspace/current.js';
 import type { Edits } from '../workspace/merge.js';
 import { writeOver } from '../workspace/write.js';

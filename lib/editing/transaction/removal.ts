@@ -9,7 +9,7 @@ import { type CibClient, liveSource } from '../../clients/cib/client.js';
 import { forced } from '../../clients/cib/forced.js';
 import { mayBeOutdated } from '../../clients/cib/retry.js';
 import { failedStopLines } from '../../services/explain/failure.js';
-import type { Waiter } from '../../waiting/wait.js';
+import type { Waiter } from '../../waiting/wait-loop.js';
 import { holdersIn } from '../holds/held.js';
 import { Hold } from '../holds/hold.js';
 import type { Stop } from '../holds/stop.js';
@@ -142,7 +142,7 @@ export class OrderedRemoval {
     const { ids, stop } = found;
     const [{ busyAmong, sentActionsWatch }, { waitForIdle }, { activeNodes }] = await Promise.all([
       import('../../waiting/pending.js'),
-      import('../../waiting/wait.js'),
+      import('../../waiting/wait-loop.js'),
       import('../../services/presence.js'),
     ]);
     const notStoppedIn = (cluster: Cluster): string[] => [

@@ -10,7 +10,7 @@ import { infrastructureOf } from '../../prediction/infrastructure.js';
 import { canFence, fencingPlan } from '../../protection/fencing-plan.js';
 import { crm } from '../../protection/fixes.js';
 import { schedule } from '../../scheduler/schedule.js';
-import { Copy } from '../../services/copy.js';
+import { Copy } from '../../services/cib-copy.js';
 import { finding, type HealthFinding } from '../codes.js';
 import { configuredId, type Survey } from '../survey.js';
 import { timingOf } from '../timing.js';

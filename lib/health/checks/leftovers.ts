@@ -5,7 +5,7 @@ import { bundleOf, topResource } from '../../../cib/cluster/model/relations.js';
 import { groupBy } from '../../../cib/order/lists.js';
 import { crm } from '../../protection/fixes.js';
 import { accountOf } from '../../services/account.js';
-import type { Copy } from '../../services/copy.js';
+import type { Copy } from '../../services/cib-copy.js';
 import { missingIn } from '../../services/down.js';
 import { crmCommand } from '../../services/explain/correction.js';
 import type { Columns } from '../../services/obstacles/row.js';

@@ -8,7 +8,7 @@ import { evaluateRule } from '../../../cib/rules/rule.js';
 import { localFromEpoch } from '../../../cib/time/local.js';
 import { sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
-import type { Excuse } from '../copy.js';
+import type { Excuse } from '../cib-copy.js';
 import { attributeOf, partsOf } from '../explain/rule.js';
 import { byHand, type Edit, idOf } from './edits.js';
 import { row } from './row.js';

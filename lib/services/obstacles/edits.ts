@@ -9,7 +9,7 @@ import { bundleOf, printableId } from '../../../cib/cluster/model/relations.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { overrideMeta } from '../../../cib/view/view.js';
 import { Element } from '../../../cib/xml/element.js';
-import type { Copy, Excuse } from '../copy.js';
+import type { Copy, Excuse } from '../cib-copy.js';
 import type { Correction } from '../explain/correction.js';
 
 export interface Edit {

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import type { Cause } from '../cause.js';
-import type { Copy, Excuse } from '../copy.js';
+import type { Copy, Excuse } from '../cib-copy.js';
 import type { Correction } from '../explain/correction.js';
 import type { Subject } from '../explain/subject.js';
 import type { LabelKind } from '../obstacle-labels.js';

@@ -3,7 +3,7 @@
 import type { Cluster } from '../../../cib/cluster/model/cluster.js';
 import type { Node } from '../../../cib/cluster/model/node.js';
 import type { Resource } from '../../../cib/cluster/model/resource.js';
-import type { Copy } from '../copy.js';
+import type { Copy } from '../cib-copy.js';
 import type { Subject } from '../explain/subject.js';
 import { ACTIONS, DEADLOCK, SAFEGUARD } from './actions.js';
 import { RULE } from './attributes.js';

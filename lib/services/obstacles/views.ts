@@ -6,7 +6,7 @@ import { isPrimitive, outermost, printableId, withinAll } from '../../../cib/clu
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { bansOn, familyOf } from '../bans.js';
 import type { Cause } from '../cause.js';
-import type { Excuse } from '../copy.js';
+import type { Excuse } from '../cib-copy.js';
 import { crmCommand, fixText } from '../explain/correction.js';
 import type { Obstacle } from '../explain/explanation.js';
 import type { Subject } from '../explain/subject.js';

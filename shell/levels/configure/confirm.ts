@@ -75,7 +75,7 @@ async function rollBackPending(session: Session, client: CibClient, revision: st
     throw new CibError('ENXIO', `${problem} awaiting confirmation; \`cib undo\` reverts a confirmed change`);
   }
   const [{ rollBackNow }, { trialLines }, { followerContext }] = await Promise.all([
-    import('../../../lib/outcome/adopt.js'),
+    import('../../../lib/outcome/abandoned-lease.js'),
     import('../../../lib/outcome/outcome.js'),
     import('../../change/reporting.js'),
   ]);

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { CibError, ignoreCibError } from '../../../cib/result/error.js';
 import type { Driver } from '../../../daemon/cib/driver.js';
 import { withoutSignalHandlers } from '../../../lib/os/before-signal.js';
-import { rollBackOverdue } from '../../../lib/outcome/adopt.js';
+import { rollBackOverdue } from '../../../lib/outcome/abandoned-lease.js';
 import { cibClient } from '../../simulator/stack/cib-client.js';
 import type { Socket } from '../../simulator/stack/process.js';
 

@@ -4,7 +4,7 @@ import { CibError } from '../../../cib/result/error.js';
 import { parseXml } from '../../../cib/xml/parse.js';
 import type { CibClient } from '../../../lib/clients/cib/client.js';
 import type { ControllerClient } from '../../../lib/clients/controller/controller.js';
-import { waitForIdle, waitForJoin } from '../../../lib/waiting/wait.js';
+import { waitForIdle, waitForJoin } from '../../../lib/waiting/wait-loop.js';
 
 interface World {
   /** The DC's state after so many seconds; undefined if it does not answer. */

@@ -2,7 +2,7 @@
 
 import { ignoreCibError } from '../../../cib/result/error.js';
 import { withoutSignalHandlers } from '../../../lib/os/before-signal.js';
-import { rollBackOverdue } from '../../../lib/outcome/adopt.js';
+import { rollBackOverdue } from '../../../lib/outcome/abandoned-lease.js';
 import type { Random } from '../random.js';
 import { Program } from './crm.js';
 import type { Machine } from './machine.js';

@@ -5,7 +5,7 @@ import type { Element } from '../../../../cib/xml/element.js';
 import { parseXml } from '../../../../cib/xml/parse.js';
 import { localDaemons } from '../../../../lib/command/daemons.js';
 import { withoutSignalHandlers } from '../../../../lib/os/before-signal.js';
-import { rollBackOverdue } from '../../../../lib/outcome/adopt.js';
+import { rollBackOverdue } from '../../../../lib/outcome/abandoned-lease.js';
 import { EPOCH_MS } from '../../../simulator/host.js';
 import { type Intent, type Spelling, TICKET } from '../cases/case.js';
 import { edited } from '../cases/forms.js';

@@ -1,7 +1,7 @@
 /** Classic outages: their cause in `why` and the status, and a fix that removes no protection. */
 import t from 'tap';
 import { schedule } from '../../../../lib/scheduler/schedule.js';
-import { causesOf } from '../../../../lib/services/causes.js';
+import { causesOf } from '../../../../lib/services/find-causes.js';
 import { type Requirement, toRun, toStart } from '../../../../lib/services/requirements.js';
 import { unmet } from '../../../../lib/services/unmet.js';
 import { findNotices, nodeNotices, statusNotices } from '../../../../lib/status/notices.js';

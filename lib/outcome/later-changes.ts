@@ -4,7 +4,7 @@ import { findNode } from '../../cib/cluster/nodes.js';
 import { isReachable } from '../../cib/cluster/placement/instances.js';
 import { sectionIn } from '../../cib/view/view.js';
 import { type Element, equal } from '../../cib/xml/element.js';
-import type { Copy, Excuse } from '../services/copy.js';
+import type { Copy, Excuse } from '../services/cib-copy.js';
 import { absenceOf, cleanUp } from '../services/obstacles/edits.js';
 import { instancesNamed } from '../services/presence.js';
 import { requestsSince } from '../services/requests.js';
