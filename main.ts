@@ -111,6 +111,7 @@ async function runCommand(name: string, args: string[]): Promise<number> {
     const { runOwnPage } = await import('./web/main.js');
     process.exit(await runOwnPage(Number(args[0] ?? 0)));
   }
+  if (name === 'metronome-audit') return (await import('./lib/health/parallel-audit.js')).runAuditWorker(args);
   if (name === 'crm_report') {
     const { runReport } = await import('./shell/crm_report.js');
     return runReport(args);

@@ -2,12 +2,13 @@
 /**
  * CPU time of `crm test`, `crm audit` and `impact` on a CIB file with three nodes. Needs ocf:pacemaker:Dummy.
  *
- *   node bench/prediction.mjs [--resources N] [--previous DIST] [--keep DIRECTORY]
+ *   node bench/prediction.mjs [--resources N] [--previous DIST] [--keep DIRECTORY] [--audit RUNS]
  *
- * `--previous` names the build that `impact` is compared with.
+ * `--previous` names the build that `impact` is compared with. `--audit` measures only the elapsed time of `crm audit`,
+ * alternating with that build.
  */
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -17,7 +18,12 @@ import { buildAll } from '../build/compile.mjs';
 await buildAll();
 
 const { values } = parseArgs({
-  options: { resources: { type: 'string', default: '300' }, previous: { type: 'string' }, keep: { type: 'string' } },
+  options: {
+    resources: { type: 'string', default: '300' },
+    previous: { type: 'string' },
+    keep: { type: 'string' },
+    audit: { type: 'string' },
+  },
 });
 const home = values.keep ?? mkdtempSync(join(tmpdir(), 'bench-prediction-'));
 const RUNS = 5;
@@ -93,8 +99,27 @@ const EDITS = {
   'a lost failover': 'location pin g0 rule -inf: #uname ne n1',
 };
 
-try {
-  prepare();
+/** @param {number} runs */
+function timeAudits(runs) {
+  const builds = [at('dist'), ...(values.previous ? [values.previous] : [])];
+  const rounds = Array.from({ length: runs }, () =>
+    builds.map((dist, index) => {
+      const start = performance.now();
+      const cpu = cpuOf(`crm audit full >audit${index}.txt`, dist);
+      return { cpu, elapsed: (performance.now() - start) / 1000 };
+    }),
+  );
+  for (const [index, dist] of builds.entries()) {
+    const { elapsed = 0, cpu = 0 } =
+      rounds.flatMap((each) => each[index] ?? []).sort((a, b) => a.elapsed - b.elapsed)[runs >> 1] ?? {};
+    const isSame = readFileSync(join(home, `audit${index}.txt`)).equals(readFileSync(join(home, 'audit0.txt')));
+    console.log(
+      `${elapsed.toFixed(3)} s elapsed, ${cpu.toFixed(2)} s of CPU in the command: ${dist}${isSame ? '' : ', with other output'}`,
+    );
+  }
+}
+
+function timeAll() {
   console.log(`median CPU seconds of ${RUNS} runs, with ${values.resources} resources`);
   console.log(`${median(() => cpuOf('crm test all.test')).toFixed(2)}  crm test, ${SCENARIOS} scenarios (goal: 2)`);
   console.log(`${median(() => cpuOf('crm audit')).toFixed(2)}  crm audit (goal: 5)`);
@@ -108,6 +133,12 @@ try {
       `${seconds.toFixed(2)}  impact of ${name}${ratio ? `: ${ratio.toFixed(2)} × the previous build (goal: 1.5)` : ''}`,
     );
   }
+}
+
+try {
+  prepare();
+  if (values.audit) timeAudits(Number(values.audit));
+  else timeAll();
 } finally {
   if (!values.keep) rmSync(home, { recursive: true, force: true });
 }

@@ -89,38 +89,54 @@ function subjectsOf(
   return { failing, isolated, primitives: resources ? activePrimitives(cluster) : [] };
 }
 
-/** How many consequences `audit` will yield. */
+/** How many consequences `audit` will return. */
 export const auditSize = (start: Prediction, options: AuditOptions): number =>
   Object.values(subjectsOf(start, options)).flat().length;
 
-/** Fails and isolates each node, and fails each active instance permanently on its node, one at a time. */
-export function* audit(start: Prediction, options: AuditOptions): IterableIterator<Consequence> {
+/** Adjacent primitives mostly share their part, which is scheduled once for them. */
+const PRIMITIVES_PER_TASK = 20;
+
+/** The failures of `audit`, as tasks that can run in any order. The long ones come first. */
+export function auditTasks(start: Prediction, options: AuditOptions): (() => Consequence[])[] {
   const { timing, isPlain } = options;
   const { failing, isolated, primitives } = subjectsOf(start, options);
   const shortcuts = isPlain ? undefined : Shortcuts.of(start);
-  const isolations: Consequence[] = [];
   const withVerdicts = agentVerdicts(start.cluster);
-  // A variable in the generator would keep each prediction, with its scheduler results, in memory during the next.
-  const failNode = (node: Node): Consequence => {
+  const failNode = (node: Node): Consequence[] => {
     const isIsolated = isolated.includes(node);
     const isolationPart = isIsolated ? shortcuts?.forIsolation(node) : undefined;
     const loss = lossOf(start, node, isolationPart ?? shortcuts?.forLoss(node, options.isAboutOutages));
-    if (isIsolated) isolations.push(isolationOf(start, node, isolationPart, isPlain ? undefined : loss));
-    return nodeFailureOf(loss, node, timing);
+    const isolation = isIsolated ? [isolationOf(start, node, isolationPart, isPlain ? undefined : loss)] : [];
+    return [nodeFailureOf(loss, node, timing), ...isolation].map(withVerdicts);
   };
-  for (const node of failing) {
-    yield withVerdicts(failNode(node));
-    releaseGarbage();
-  }
-  yield* isolations.map(withVerdicts);
-  const fail = (primitive: Primitive): Prediction => shortcuts?.failure(primitive) ?? failPermanently(start, primitive);
-  for (const primitive of primitives) {
+  const failPrimitive = (primitive: Primitive): Consequence => {
     const failure = { kind: 'resource', resource: primitive.id, node: primitive.activeNodes[0]?.name ?? '' } as const;
-    const consequence = withVerdicts(consequenceOf(failure, fail(primitive)));
+    const prediction = shortcuts?.failure(primitive) ?? failPermanently(start, primitive);
+    const consequence = withVerdicts(consequenceOf(failure, prediction));
     const bounds = toleratingMonitors(primitive).map(({ detectionMs }) => detectionMs / 1000);
-    yield bounds.length > 0 ? { ...consequence, detection: Math.max(...bounds) } : consequence;
-  }
+    return bounds.length > 0 ? { ...consequence, detection: Math.max(...bounds) } : consequence;
+  };
+  const ofNodes = failing.map((node) => () => {
+    const consequences = failNode(node);
+    releaseGarbage();
+    return consequences;
+  });
+  // Without the shortcut, each failure schedules the whole cluster.
+  const size = shortcuts ? PRIMITIVES_PER_TASK : 1;
+  const ofPrimitives = Array.from(
+    { length: Math.ceil(primitives.length / size) },
+    (_, at) => () => primitives.slice(at * size, (at + 1) * size).map(failPrimitive),
+  );
+  return [...ofNodes, ...ofPrimitives];
 }
+
+/** The results of all tasks, in the order of a report. */
+export const inAuditOrder = (results: readonly Consequence[][]): Consequence[] =>
+  ['node', 'isolation', 'resource'].flatMap((kind) => results.flat().filter(({ failure }) => failure.kind === kind));
+
+/** Fails and isolates each node, and fails each active instance permanently on its node, one at a time. */
+export const audit = (start: Prediction, options: AuditOptions): Consequence[] =>
+  inAuditOrder(auditTasks(start, options).map((task) => task()));
 
 /** The prediction of a node's failure, and the whole cluster or the part from which it starts. */
 interface Loss {

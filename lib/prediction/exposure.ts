@@ -41,9 +41,8 @@ export function addedExposures(
 ): Exposure[] {
   // Suspending all recovery is the purpose of maintenance mode.
   if (after.options.maintenanceMode) return [];
-  const auditNodeLoss = (cluster: Cluster, nodes: true | readonly string[]): Consequence[] => [
-    ...audit(baseline(cluster, infrastructureOf(cluster, votes)), { nodes, resources: false, isAboutOutages: true }),
-  ];
+  const auditNodeLoss = (cluster: Cluster, nodes: true | readonly string[]): Consequence[] =>
+    audit(baseline(cluster, infrastructureOf(cluster, votes)), { nodes, resources: false, isAboutOutages: true });
   const harmful = auditNodeLoss(after, true).filter(isHarmful);
   if (harmful.length === 0) return [];
   const earlier = auditNodeLoss(

@@ -110,7 +110,7 @@ function outagesWithout(survey: Survey, node: string, lifted: readonly Leftover[
   const start = baselineOf(survey, changed);
   // A disabled resource that only maintenance mode keeps running is not recovered by its end.
   const stopped = [...start.placement].flatMap(([id, instances]) => (instances.length === 0 ? id : []));
-  return [...stopped, ...[...audit(start, { nodes: [node], resources: false })].flatMap(outagesIn)];
+  return [...stopped, ...audit(start, { nodes: [node], resources: false }).flatMap(outagesIn)];
 }
 
 /** The cluster with each resource banned where it failed the drill, as it would be after a failed start. */

@@ -70,30 +70,29 @@ export const AUDIT = command({
     }),
   ),
   async run(given, session): Promise<CommandResult<Consequence[] | string>> {
-    const { audit, auditSize, existingFaults, harmsOnlyPinned, isHarmful, unnoticedCrashes } = await import(
+    const { existingFaults, harmsOnlyPinned, isHarmful, unnoticedCrashes } = await import(
       '../../../lib/prediction/audit.js'
     );
     const { auditDetails, auditSummary, unnoticedText } = await import('../../../lib/prediction/audit-text.js');
     const { fencingWarnings } = await import('../../../lib/prediction/engine/fencing-warnings.js');
     const { timedBaseline } = await import('../../../lib/health/timed-baseline.js');
-    const { present, start, timing } = await timedBaseline(session, await stagedCib(session));
+    const { auditInParallel } = await import('../../../lib/health/parallel-audit.js');
+    const baseline = await timedBaseline(session, await stagedCib(session));
+    const { present, start } = baseline;
     await warnIfUnreliable(session, await session.cib());
     const isText = session.options.format === 'text';
     const { progress } = session.audience;
     const faults = existingFaults(present, start);
     for (const fault of faults) session.say('error', fault);
     for (const warning of fencingWarnings(start.cluster)) session.say('warning', warning);
-    const consequences: Consequence[] = [];
     const nodes = given.has('nodes');
     const resources = given.has('resources');
-    const options = { nodes: nodes || !resources, isolation: true, resources: resources || !nodes, timing };
+    const options = { nodes: nodes || !resources, isolation: true, resources: resources || !nodes };
     const unnoticed = options.resources ? unnoticedCrashes(start) : [];
     if (unnoticed.length > 0) session.say('warning', unnoticedText(unnoticed));
-    const size = auditSize(start, options);
-    for (const each of audit(start, options)) {
-      consequences.push(each);
-      progress?.(`${consequences.length} of ${size} simulated`);
-    }
+    const consequences = auditInParallel(baseline, options, (done, total) =>
+      progress?.(`${done} of ${total} simulated`),
+    );
     progress?.('');
     const summary = auditSummary(consequences, faults, unnoticed);
     if (consequences.length === 0) session.say('error', summary.trimEnd());
