@@ -93,6 +93,15 @@ export function eraseHistory(
   if (history.children.length === 0) history.unset('shutdown-lock');
 }
 
+/** Once the target's record of a live migration is erased, that of the source would show it as unfinished. */
+export function eraseMigrationsTo(world: World, primitive: Primitive, target: Node): void {
+  const leadsThere = (entry: Element): boolean =>
+    entry.get('operation') === 'migrate_to' && entry.get('migrate_target') === target.name && !isFailureEntry(entry);
+  const name = primitive.historyId ?? primitive.id;
+  for (const state of world.cib.child('status')?.elements('node_state') ?? [])
+    for (const entry of world.simulated.history(state, name)?.elements() ?? []) if (leadsThere(entry)) entry.remove();
+}
+
 /** @param least the minimum for the new fail count */
 export function raiseFailCount(world: World, { primitive, node, task, intervalMs }: Operation, least = 1): void {
   const suffix = `${historyName(primitive)}#${task}_${intervalMs}`;

@@ -24,6 +24,7 @@ import { updateAttribute } from './attributes.js';
 import {
   clearFailures,
   eraseHistory,
+  eraseMigrationsTo,
   type Operation,
   raiseFailCount,
   record,
@@ -227,8 +228,6 @@ function fail(world: World, attempted: Operation, fault: Fault): void {
   );
 }
 
-const isMigration = (entry: Element): boolean => entry.get('operation')?.startsWith('migrate_') === true;
-
 function succeed(world: World, operation: Operation, expected: number): void {
   const { primitive, node, task, intervalMs } = operation;
   const isSameRecurring = (entry: Element): boolean =>
@@ -260,9 +259,9 @@ function succeed(world: World, operation: Operation, expected: number): void {
       handleStart(world, operation);
       break;
     case 'stop':
-      // A stop supersedes all earlier results except a failure, which counts until it is cleaned up, and one half of a
-      // migration, without which the other would look unfinished.
-      eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry) && !isMigration(entry));
+      // A stop supersedes all earlier results except a failure, which counts until it is cleaned up.
+      eraseHistory(world, primitive, node, (entry) => !isFailureEntry(entry));
+      eraseMigrationsTo(world, primitive, node);
       record(world, operation, expected, expected);
       handleStop(world, operation);
       break;

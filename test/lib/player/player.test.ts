@@ -46,19 +46,26 @@ t.test("a plan goes on after a guest's move, during which the replica may be pro
   t.match(unknown, /the primary of dbs depends on when agents set promotion scores/);
 });
 
-t.test('a resource that has migrated stays stopped after its stop', async (t) => {
-  const entry = (task: string, call: number): string =>
-    `<lrm_rsc_op id="vm_${task}_0" operation="${task}" call-id="${call}" rc-code="0" op-status="0" interval="0" transition-key="${call}:1:0:x" migrate_source="n1" migrate_target="n2"/>`;
-  const cib = parseXml(
-    cibOf({ nodes: ['n1', 'n2'], resources: primitive('vm', meta('vm', { 'target-role': 'Stopped' })) }),
-  );
-  const histories = [entry('start', 1) + entry('migrate_to', 2) + entry('stop', 3), entry('migrate_from', 3)];
-  for (const [at, state] of (cib.child('status')?.elements('node_state') ?? []).entries()) {
-    const history = `<lrm_resource id="vm" class="ocf" provider="pacemaker" type="Dummy">${histories[at]}</lrm_resource>`;
-    state.child('lrm')?.remove();
-    state.append(parseXml(`<lrm><lrm_resources>${history}</lrm_resources></lrm>`));
-  }
-  const first = schedule(cib, { now: NOW });
-  t.match(first.changes, [{ change: 'Stop', origin: 'n2' }]);
-  t.same(playUntilIdle(first).result().changes, []);
-});
+const entry = (task: string, call: number): string =>
+  `<lrm_rsc_op id="vm_${task}_0" operation="${task}" call-id="${call}" rc-code="0" op-status="0" interval="0" transition-key="${call}:1:0:x" migrate_source="n1" migrate_target="n2"/>`;
+
+/** The histories on the source and the target. */
+const MIGRATIONS = {
+  complete: [entry('start', 1) + entry('migrate_to', 2) + entry('stop', 3), entry('migrate_from', 3)],
+  partial: [entry('start', 1) + entry('migrate_to', 2), ''],
+};
+
+for (const [kind, histories] of Object.entries(MIGRATIONS))
+  t.test(`after a ${kind} migration, one stop ends the resource`, async (t) => {
+    const cib = parseXml(
+      cibOf({ nodes: ['n1', 'n2'], resources: primitive('vm', meta('vm', { 'target-role': 'Stopped' })) }),
+    );
+    for (const [at, state] of (cib.child('status')?.elements('node_state') ?? []).entries()) {
+      const history = `<lrm_resource id="vm" class="ocf" provider="pacemaker" type="Dummy">${histories[at]}</lrm_resource>`;
+      state.child('lrm')?.remove();
+      state.append(parseXml(`<lrm><lrm_resources>${history}</lrm_resources></lrm>`));
+    }
+    const first = schedule(cib, { now: NOW });
+    t.match(first.changes, [{ change: 'Stop' }]);
+    t.same(playUntilIdle(first).result().changes, []);
+  });
