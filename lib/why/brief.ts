@@ -10,11 +10,10 @@ import { logsCommand, outputHeading } from '../services/explain/output-text.js';
 import { stateWord } from '../services/states.js';
 import { areTransient } from './explain.js';
 import { authorLines, authorText, sinceText, timeText, triggerLines } from './past-text.js';
-import { stagedPrefix, verdictOf } from './text.js';
+import { MAX_NAMES, stagedPrefix, verdictOf } from './text.js';
 
 const MAX_LINES = 10;
 const LABEL_WIDTH = 'Waiting: '.length;
-const MAX_NAMES = 4;
 const MAX_COSTS = 2;
 
 /** Lines under a label. Where they do not all fit, a section keeps its first ones, at least `least`. */
@@ -36,8 +35,6 @@ function headline(explanation: Explanation, now: number): string {
     const members = `: ${firstOf(missing, MAX_NAMES)} ${missing.length > 1 ? 'are' : 'is'} not running`;
     return `${resource} is ${word}${since}${runs ? ': no instance is promoted' : state === 'degraded' ? members : ''}.`;
   }
-  if (state === 'failed' && obstacles.some(({ kind }) => kind === 'blocked'))
-    return `${resource} is failed${since}: it is blocked on ${nodesOf(standings)}.`;
   const promoted = nodesOf(standings.filter(({ role }) => role === 'Promoted'));
   const places = `running on ${nodesOf(standings)}${promoted && `, promoted on ${promoted}`}.`;
   return verdictOf(explanation, since).replace(/(?<= is )running\.$/, places);
@@ -60,7 +57,8 @@ function outputLines({ outputs = [], failures }: Explanation): string[] {
   return outputs.flatMap((output, at) => {
     const isStated = failures.some((each) => each.resource === output.resource && each.operation === output.operation);
     const lines = output.lines.filter((line) => !failures.some(({ error }) => line.endsWith(error)));
-    const heading = isStated && !output.unavailable && (at === 0 || lines.length === 0) ? [] : [outputHeading(output)];
+    const isRedundant = lines.length === 0 ? output.target === undefined || isStated : isStated && at === 0;
+    const heading = isRedundant && !output.unavailable ? [] : [outputHeading(output)];
     return [...heading, ...lines.map((line) => `| ${line}`)];
   });
 }

@@ -49,6 +49,17 @@ function relatedTo({ subject, accounts }: Question): Resource[] {
   return [...tops].flatMap((top) => [...within(top)]);
 }
 
+/** Whatever ends a use has the failed stop repeated, and a prediction assumes that it then works. */
+export function repairBeforeRetry(question: Question): string | undefined {
+  for (const resource of relatedTo(question))
+    for (const node of resource.activeNodes) {
+      const users = usersOf(resource, node).map(idOf).join(', ');
+      if (users)
+        return `make sure that only ${users} keeps ${idOf(resource)} from stopping, or ${node.name} gets fenced`;
+    }
+  return undefined;
+}
+
 /** These do not just end a temporary state. */
 const UNUSUAL = ['attribute', 'ticket'];
 

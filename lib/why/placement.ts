@@ -7,7 +7,7 @@ import { Role } from '../../cib/cluster/model/role.js';
 import { INFINITY_SCORE, scoreText } from '../../cib/number/score.js';
 import { firstOf, groupBy } from '../../cib/order/lists.js';
 import type { Explanation, NodeAccount, Part } from '../services/explain/explanation.js';
-import { scoresOf } from '../services/explain/scores.js';
+import { scoresOf, withoutRepeatedFailures } from '../services/explain/scores.js';
 import { destinationOf, type Subject, subjectNamed } from '../services/explain/subject.js';
 import { tieOf } from '../services/explain/tie.js';
 
@@ -26,7 +26,7 @@ function scoreLine(id: string, account: NodeAccount, isPromotion: boolean): stri
 /** The other nodes that are excluded or avoided, by reason. */
 function avoidedLines(others: readonly NodeAccount[]): string[] {
   const reasonOf = ({ unavailable, contributions }: NodeAccount): string =>
-    unavailable.join(', ') || textsOf(contributions.filter(({ score }) => score < 0));
+    unavailable.join(', ') || textsOf(withoutRepeatedFailures(contributions).filter(({ score }) => score < 0));
   return [...groupBy(others, (each) => reasonOf(each) || undefined)].map(
     ([reason, same]) =>
       `not on ${firstOf(

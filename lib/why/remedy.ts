@@ -13,9 +13,9 @@ import type { Correction } from '../services/explain/correction.js';
 import { costOf } from '../services/explain/cost.js';
 import type { Remedy } from '../services/explain/explanation.js';
 import { destinationOf, isUp, type Subject, subjectNamed } from '../services/explain/subject.js';
-import { type Edit, together } from '../services/obstacles/edits.js';
+import { afterRepair, type Edit, together } from '../services/obstacles/edits.js';
 import { obstaclesOf } from '../services/obstacles/views.js';
-import { endsFor, movesFor, type Question } from './edits.js';
+import { endsFor, movesFor, type Question, repairBeforeRetry } from './edits.js';
 
 /** Limits the single edits of each kind. An attempt costs at least one scheduler run. */
 const MAX_ATTEMPTS = 30;
@@ -87,7 +87,9 @@ export function findRemedy(
 ): Remedy | undefined {
   const found = search(question);
   if (!found) return undefined;
-  const { edit, after, runs, isRoutine } = found;
+  const { after, runs, isRoutine } = found;
+  const repair = repairBeforeRetry(question);
+  const edit = afterRepair(repair && [found.edit.repair, repair].filter(Boolean).join(', and '), found.edit);
   const commands = edit.corrections.map(commandOf);
   return {
     change: edit.text,

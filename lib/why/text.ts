@@ -1,6 +1,7 @@
 import { withoutInstance } from '../../cib/cluster/find.js';
 import { timingText, type Wait, waitLines } from '../../cib/cluster/waits/wait.js';
 import { scoreText } from '../../cib/number/score.js';
+import { firstOf } from '../../cib/order/lists.js';
 import { printable } from '../os/logging/printable.js';
 import type { Explanation, NodeAccount, Part, Standing } from '../services/explain/explanation.js';
 import { outputLines } from '../services/explain/output-text.js';
@@ -11,6 +12,7 @@ import { authorLines, triggerLines } from './past-text.js';
 
 /** More would push the suggested change off the first screen. */
 const MAX_CAUSES = 6;
+export const MAX_NAMES = 4;
 
 const section = (title: string, lines: readonly string[]): string[] =>
   lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`)] : [];
@@ -30,7 +32,10 @@ interface TextOptions extends Pick<ExplainOptions, 'remedy'> {
 export function explanationText(explanation: Explanation, options: TextOptions = {}): string {
   const { standings, nodes, tie, obstacles, node, runs, remedy, chain, tolerance = [] } = explanation;
   const { now } = options;
-  const states = standings.map((each) => standingText(each, runningOf(each, explanation)));
+  const states = standings.map((each) => {
+    const isBlocked = obstacles.some(({ kind, resource }) => kind === 'blocked' && resource === each.resource);
+    return standingText(each, runningOf(each, explanation), isBlocked);
+  });
   const noted = obstacles.filter(({ kind }) => kind !== 'no-node').map(({ text }) => text);
   const causes = runs ? noted : explanation.causes;
   const further = causes.slice(MAX_CAUSES);
@@ -63,7 +68,11 @@ export const stagedPrefix = ({ staged }: Explanation): string => (staged ? 'With
 
 /** A service that is not well gets the word that the other views have for its state. */
 export function verdictOf(explanation: Explanation, since = ''): string {
-  const { resource, node, state, missing } = explanation;
+  const { resource, node, state, missing, standings, obstacles } = explanation;
+  if (state === 'failed' && obstacles.some(({ kind }) => kind === 'blocked')) {
+    const nodes = [...new Set(standings.flatMap(({ activeOn }) => activeOn))].sort();
+    return `${resource} is failed${since}: it is blocked on ${firstOf(nodes, MAX_NAMES)}.`;
+  }
   const text = activityText(explanation) ?? verdict(explanation);
   // If it is down but on its way, the other views too say what the cluster is doing.
   if (node !== undefined || state === 'unknown' || state === 'down' || !isFaulty(state)) return text;
@@ -150,7 +159,8 @@ const runningOf = ({ resource, activeOn }: Standing, { waits = [] }: Explanation
 
 function standingText(
   { resource, activeOn, role, next, managed, actions, failures }: Standing,
-  running?: Wait,
+  running: Wait | undefined,
+  isBlocked: boolean,
 ): string {
   const recorded = activeOn.length > 0 ? `${role} on ${activeOn.join(', ')}` : 'stopped';
   const now = running ? `${ACTIVITIES.get(running.task)} ${running.node}` : recorded;
@@ -162,7 +172,7 @@ function standingText(
     return `${task}${where}${reason === undefined ? '' : ` because of ${reason}`}`;
   });
   const failed = failures.length > 0 ? `, failed (${failures.join('; ')})` : '';
-  return `${resource}: ${change}${failed}${managed ? '' : ' (unmanaged)'}${how.length > 0 ? ` [${how.join('; ')}]` : ''}`;
+  return `${resource}: ${change}${failed}${isBlocked ? ' (blocked)' : managed ? '' : ' (unmanaged)'}${how.length > 0 ? ` [${how.join('; ')}]` : ''}`;
 }
 
 function accountLines(account: NodeAccount): string[] {

@@ -3,9 +3,9 @@ import { int } from '../../number/int.js';
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import type { SentAction } from '../history/in-flight.js';
-import { isFailureEntry } from '../history/operation.js';
+import { Exit, isFailureEntry } from '../history/operation.js';
 import { isNewerFailure } from '../history/operation-result.js';
-import { readEntry } from '../history/record.js';
+import { exitOf, readEntry } from '../history/record.js';
 import { isEndedMonitor } from '../history/running.js';
 import type { Cluster } from '../model/cluster.js';
 import type { Node } from '../model/node.js';
@@ -16,7 +16,7 @@ import { findConfig } from '../operations/config.js';
 import { operationMeta } from '../operations/meta.js';
 import { onFailOf } from '../operations/on-fail.js';
 import { actionTimeoutMs } from '../operations/timeout.js';
-import { isPendingEntry, isReachable } from '../placement/instances.js';
+import { isPendingEntry, isReachable, operationsOn } from '../placement/instances.js';
 import { timing, type Wait } from './wait.js';
 
 /** A transition does not wait for a recurring monitor with a longer start-delay. */
@@ -123,9 +123,16 @@ function waitFor(primitive: Primitive, node: Node, begun: Begun): Wait | undefin
     task,
     ...timing(primitive.cluster.run.now, begun.since, begun.timeoutMs ?? timeoutMs),
     detail: `Actions that depend on it wait for its result.${delay}`,
-    remedy: `If it hangs, ${inspection(primitive, node)}. At the timeout ${end}.`,
+    remedy:
+      task === 'stop' && lacksProgram(primitive, node)
+        ? `Restore the program that its agent lacks on ${node.name} at once. Otherwise ${end}.`
+        : `If it hangs, ${inspection(primitive, node)}. At the timeout ${end}.`,
   };
 }
+
+/** The executor then repeats a stop for a short time, whatever its timeout. */
+const lacksProgram = (primitive: Primitive, node: Node): boolean =>
+  operationsOn(primitive, node).some((entry) => isFailureEntry(entry) && exitOf(entry) === Exit.notInstalled);
 
 function inspection({ agent, isRemoteConnection, fenceDevice, id }: Primitive, { name }: Node): string {
   if (isRemoteConnection) return `check that ${name} can reach pacemaker-remoted on ${id}`;

@@ -119,7 +119,7 @@ export function underwayTo(instance: Resource): Node | undefined {
 export function stickToDestination(primitive: Resource): void {
   const kept = keptOf(primitive);
   if (!kept?.isUnderway || primitive.stickiness < 1) return;
-  prefer(primitive, kept.node, primitive.stickiness, { source: 'stickiness', detail: 'it is on its way there' });
+  prefer(primitive, kept.node, primitive.stickiness, { source: 'stickiness', detail: 'the node that it is moving to' });
 }
 
 /** The scores with which a resource influences the placement of another. */

@@ -6,6 +6,7 @@ import { isPrimitive, primitivesIn, withAncestors } from '../../../cib/cluster/m
 import type { Resource } from '../../../cib/cluster/model/resource.js';
 import { Role } from '../../../cib/cluster/model/role.js';
 import { targetRole } from '../../../cib/cluster/target-role.js';
+import { isHeld } from '../../../cib/merge/holds.js';
 import { booleanValue, isTrue } from '../../../cib/options/boolean.js';
 import { clusterOptions, nodeAttributes, resourceView, sectionIn } from '../../../cib/view/view.js';
 import type { Element } from '../../../cib/xml/element.js';
@@ -100,7 +101,8 @@ const TARGET_ROLE = switchOf(
     ROLE_NOUNS.has(value.toLowerCase()) ? `the ${ROLE_NOUNS.get(value.toLowerCase())} of ${id}` : undefined,
   row('resource', ({ resource }) => limitOf(resource) !== undefined, {
     kind: 'target-role',
-    setBy: ({ resource }) => pairOf(resource, 'target-role')?.id,
+    // The id of a hold means nothing to a user.
+    setBy: ({ resource }) => [pairOf(resource, 'target-role')].find((pair) => pair && !isHeld(pair))?.id,
     text: ({ resource }) => limitText(resource),
     label: ({ resource }) => isPrimitive(resource) && [limitOf(resource) === Role.stopped ? 'stop' : 'demote'],
     excuse: ({ resource }) =>

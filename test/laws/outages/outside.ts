@@ -105,6 +105,7 @@ export class Outside {
       [/^(node.+) (?:is|are) shut down$/, (nodes) => listOf(nodes).map((node) => cluster.stopNode(node))],
       [/^(node.+) boots?$/, (nodes) => listOf(nodes).map((node) => cluster.startNode(node))],
       [/^(\d+) minutes pass$/, (minutes) => this.world.pass(60_000 * Number(minutes))],
+      [/^(\d+) seconds pass$/, (seconds) => this.world.pass(1000 * Number(seconds))],
     ];
   }
 
