@@ -1,13 +1,15 @@
 /** The designed exceptions to the promises. docs/design/promises.md has a row for each, under the same name. */
 
 import { serialize } from '../../../../cib/xml/serialize.js';
-import { LOCAL_NODE, primitivesOf, REMOTE_NODE } from '../cases/case.js';
+import { LOCAL_NODE, primitivesOf, REMOTE_NODE, serviceOf } from '../cases/case.js';
 import { constraintsIn, elementsNamed, pairsOf, referencesOf, resourceIn } from '../cases/edits.js';
 import { formsOf } from '../cases/forms.js';
 import { groupOf } from '../cases/names.js';
 import { factsOf, subjectOf, without } from '../oracles/facts.js';
+import { colleaguesIntents } from '../play/interferences.js';
 import { EDIT_DB, type Entry, earlier, FAILED_START, FAILURES, type Observed, REFUSALS, witness } from './entry.js';
 import {
+  constraintsOf,
   dependantsOf,
   does,
   goesBy,
@@ -112,11 +114,11 @@ export const DIFFERENCES: readonly Entry[] = [
   {
     name: 'A file that renames a resource adds a new one',
     kinds: [...FAILURES, 'false refusal'],
-    error: /(?:not running: |would leave )([a-z]+)-new/,
+    error: /(?:not running: |would leave |is unknown\.\s+)([a-z]+)-new/,
     holds: (run, { named }) =>
       goesByFile(run) &&
       targetsOf(run, 'rename').includes(named) &&
-      (isDown(run.before, named) || isDisplaced(run, named)),
+      (isDown(run.before, named) || isDisplaced(run, named) || isUnmanaged(run, named)),
     witness: witness({ kind: 'rename', target: 'db' }, 'saved file', {
       follow: 'follow',
       constraints: [{ type: 'rule', target: 'db', condition: 'rak ne 1', score: '-INFINITY', spelling: 'id' }],
@@ -211,6 +213,40 @@ export const DIFFERENCES: readonly Entry[] = [
       otherRoute: 'crm command',
       stickiness: 'INFINITY',
       circumstances: [{ kind: 'returned node', node: 'node1' }],
+    }),
+  },
+  {
+    name: 'Colocations that contradict each other are refused',
+    kinds: REFUSALS,
+    error: /colocations-contradict/,
+    holds: (run) => {
+      const pairsWith = (score: string): string[] =>
+        constraintsOf(run).flatMap((each) =>
+          each.type === 'colocation' && each.score === score
+            ? [serviceOf(each.target), serviceOf(each.other)].sort().join()
+            : [],
+        );
+      return pairsWith('INFINITY').some((pair) => pairsWith('-INFINITY').includes(pair));
+    },
+    witness: witness(
+      { kind: 'constrain', constraint: { type: 'colocation', target: 'shop', other: 'db', score: '-INFINITY' } },
+      'crm command',
+      { constraints: [{ type: 'colocation', target: 'db', other: 'fs', score: 'INFINITY', spelling: 'id' }] },
+    ),
+  },
+  {
+    name: 'A ban by pcs that waits needs its resource to run',
+    kinds: FAILURES,
+    error: /is not running on any node/,
+    holds: (run) =>
+      goesBy(run, 'pcs') &&
+      colleaguesIntents(run.happened).some(({ kind }) => kind === 'stop') &&
+      targetsOf(run, 'ban').some((name) => isDown(run.atExit, name)),
+    witness: witness({ kind: 'ban', target: 'db', node: 'node1' }, 'pcs', {
+      follow: 'wait',
+      interferences: [
+        { kind: 'colleague writes', at: { step: 'sleep', nth: 0 }, intent: { kind: 'stop', target: 'db' } },
+      ],
     }),
   },
   {

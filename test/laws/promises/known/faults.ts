@@ -7,7 +7,7 @@ import { subjectOf } from '../oracles/facts.js';
 import { colleaguesIntents } from '../play/interferences.js';
 import { isRequest } from '../play/waits.js';
 import { EDIT_DB, type Entry, type Observed, witness } from './entry.js';
-import { constraintsOf, isDisplaced, isDown } from './state.js';
+import { constraintsOf, isDisplaced, isDown, ruledBy } from './state.js';
 
 /** Whether the nodes lack room for all resources, and two that need some are down, one ordered after the other. */
 function isStarved(run: Observed): boolean {
@@ -26,6 +26,18 @@ function isStarved(run: Observed): boolean {
 
 /** Each name is a part of its row under "Open faults" in docs/limits-reference.md. */
 export const KNOWN_FAULTS: readonly Entry[] = [
+  {
+    name: 'its start will also wait for a fencing that keeps failing',
+    kinds: ['outage confirmed'],
+    holds: (run, { detail }) =>
+      run.given.circumstances.some((each) => each.kind === 'lost node' && !each.isFenced) &&
+      detail.split('; ').every((part) => ruledBy(run, 'until soon').includes(subjectOf(part))),
+    witness: witness(
+      { kind: 'constrain', constraint: { type: 'rule', target: 'app', condition: 'until soon', score: '-INFINITY' } },
+      'crm command',
+      { follow: 'follow', services: ['app'], circumstances: [{ kind: 'lost node', node: 'node1', isFenced: false }] },
+    ),
+  },
   {
     name: 'can take the capacity of one that it is ordered after',
     kinds: ['untrue report', 'outage confirmed'],

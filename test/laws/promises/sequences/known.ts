@@ -63,6 +63,21 @@ export const LIMITS: readonly Entry[] = [
 /** test/integration/known-failures.test.ts checks that they are open faults. */
 export const KNOWN_FAULTS: readonly Entry[] = [
   {
+    name: 'does not stop a copy that `debug-start` has left running',
+    holds: ({ kind, detail, done, given }) =>
+      kind === 'healthy node fenced' &&
+      given.habits.db.isHeldByDependant &&
+      done.some((step) => step.kind === 'debug-start' && step.target === 'app' && step.node === detail),
+    witness: sequence(
+      [
+        { kind: 'stop', target: 'app' },
+        { kind: 'debug-start', target: 'app', node: 'node1' },
+        { kind: 'restart', target: 'db' },
+      ],
+      { link: 'group', db: { isHeldByDependant: true } },
+    ),
+  },
+  {
     name: 'is forgotten if you then restart the cluster on its node',
     holds: (facts) => each(strays(facts), (copy) => wasDeletedBeforeRestart(facts, copy)),
     witness: sequence([unmanage(), { kind: 'delete', target: 'db' }, restart('node1')]),
