@@ -4,7 +4,7 @@ import { isDeletionHold } from '../../merge/holds.js';
 import type { Element } from '../../xml/element.js';
 import { withoutInstance } from '../find.js';
 import type { Node } from '../model/node.js';
-import { primitivesOf } from '../model/relations.js';
+import { primitivesOf, withAncestors } from '../model/relations.js';
 import type { Resource } from '../model/resource.js';
 import { holdOn } from '../waits/holds.js';
 import { isFailureEntry } from './operation.js';
@@ -38,6 +38,6 @@ export function policyAfterUse(resource: Resource, node: Node, stop: Element): '
   if (use.failedCall !== undefined) return use.failedCall === callOf(stop) ? 'restart' : undefined;
   const isManaged = (each: Resource): boolean => !each.removed && each.isConfiguredManaged && !each.maintenance;
   const pair = [resource, ...primitivesOf(resource.cluster).filter((each) => stopsBefore(each, resource))];
-  const hold = holdOn(resource);
-  return pair.every(isManaged) && !(hold && isDeletionHold(hold)) ? 'restart' : 'block';
+  const holds = [...withAncestors(resource)].flatMap((each) => holdOn(each) ?? []);
+  return pair.every(isManaged) && !holds.some(isDeletionHold) ? 'restart' : 'block';
 }

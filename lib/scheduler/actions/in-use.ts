@@ -25,6 +25,10 @@ const isPlanned = (resource: Resource, task: string, node: Node): boolean =>
 const keepsNode = (resource: Resource, node: Node): boolean =>
   resource.activeNodes.includes(node) ? !isPlanned(resource, 'stop', node) : isPlanned(resource, 'start', node);
 
+/** A blocked resource on a remote or guest node also keeps the connection and the container on their hosts. */
+const holdsUpShutdown = ({ shutdown, remote }: Node): boolean =>
+  shutdown || [remote, remote?.container].some((each) => each?.activeNodes.some((host) => host.shutdown));
+
 const failedStopOf = (resource: Resource, node: Node): Element | undefined =>
   operationsOn(resource, node).find((each) => isFailureEntry(each) && each.get('operation') === 'stop');
 
@@ -58,7 +62,7 @@ export function decideUses(cluster: Cluster, order: ReprobeRecord['order']): InU
   const uses = new Map<string, InUse>();
   // A node that has left keeps its history, and would be fenced for a failed stop that lacks its entry.
   for (const node of cluster.nodes) {
-    const mayBlock = node.online && !node.unclean && !node.shutdown && !lacksTicket;
+    const mayBlock = node.online && !node.unclean && !holdsUpShutdown(node) && !lacksTicket;
     const users = mayBlock ? dependants.filter((each) => keepsNode(each, node)) : [];
     const used = new Set(users.flatMap((each) => order.get(idOf(each)) ?? []));
     for (const primitive of primitives) {

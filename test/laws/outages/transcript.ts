@@ -151,7 +151,8 @@ export async function replay(transcript: string): Promise<string> {
   const initial = parseXml(cibWith({ nodes: NODES, resources: START }));
   const world = new World(initial, true, (cib, events) => {
     cib.child('configuration')?.child('resources')?.child('primitive')?.remove();
-    return new StackCluster(cib, events, 1, FEATURES);
+    const remote = transcript.includes('ocf:pacemaker:remote') ? 'movable' : undefined;
+    return new StackCluster(cib, events, 1, { ...FEATURES, remote });
   });
   const home = new Home();
   const player = new Player(world, home);
