@@ -19,8 +19,11 @@ function basesOf(primitive: Primitive): Resource[] {
   return [...bases];
 }
 
+const partsOn = (base: Resource, node: Node): Primitive[] =>
+  primitivesIn([base]).filter(({ assigned }) => assigned === node);
+
 function isReadyOn(base: Resource, node: Node): boolean {
-  const parts = primitivesIn([base]).filter(({ assigned }) => assigned === node);
+  const parts = partsOn(base, node);
   return parts.every(({ activeNodes, startPending, failed }) => activeNodes.includes(node) && !startPending && !failed);
 }
 
@@ -39,7 +42,9 @@ export function preferReadyBases(primitive: Primitive, chosen: Candidate, destin
   const isReady = (node: Node): boolean => bases.every((base) => isReadyOn(base, node));
   if (isReady(chosen.node)) return chosen;
   const current = destination ?? (isFailover ? undefined : activeNodes[0]);
-  const ready = bestCandidate(cluster, candidates, current, (node) => isUp(node) && isReady(node));
+  // The scores do not exclude a node that lacks the base of a dependant.
+  const hasBases = (node: Node): boolean => bases.every((base) => partsOn(base, node).length > 0);
+  const ready = bestCandidate(cluster, candidates, current, (node) => isUp(node) && hasBases(node) && isReady(node));
   if (!ready || ready.score === chosen.score) return ready ?? chosen;
   // Later transitions keep the node of the failover, so that its dependants start too.
   const mayYield = (isFailover || ready.node === current) && chosen.score < INFINITY_SCORE;

@@ -376,6 +376,14 @@ t.test('a failover does not wait for the base clone on a preferred node', async 
   t.same(begins(grouped, { ...states, 'ip n3': 'started' }), ['start app n3'], 'so the rest of its group starts');
 });
 
+t.test('a failover does not go to a node that lacks the base clone of a dependant', async (t) => {
+  const resources = clone('base', { interleave: 'true' }) + dummy('ip') + dummy('db');
+  const based = colocation('db', 'base-c') + order('base-c', 'db') + colocation('db', 'ip');
+  const constraints = based + prefer('base-c', 'n3', '-INFINITY') + prefer('ip', 'n1', '-INFINITY');
+  const states = { 'base n1': 'started', 'base n2': 'starting', 'ip n1': 'failed' };
+  t.same(begins({ resources, constraints: constraints + prefer('ip', 'n2') }, states), ['start ip n2', 'stop ip n1']);
+});
+
 t.test('a machine is stopped if its migration waits, and its stop must not', async (t) => {
   const resources = dummy('slow') + dummy('ip') + dummy('vm', meta('vm', { 'allow-migrate': 'true' }));
   const states = { 'slow n3': 'starting', 'vm n2': 'started', 'ip n1': 'started' };
