@@ -45,6 +45,7 @@ const access: ClusterAccess = {
         listeners.add(listener);
         return () => listeners.delete(listener);
       },
+      history: async () => [],
       onClosed() {},
       async close() {},
     } as unknown as LiveClient;
